@@ -14,7 +14,7 @@ import io.kmirrord.daemon.coordinator.MirrorCoordinator;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot;
 import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.partition.GroupSettling;
-import io.kmirrord.daemon.partition.Leadership;
+import io.kmirrord.daemon.partition.LocalLeadership;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.sync.accounts.AdminAccounts;
 import io.kmirrord.daemon.sync.acls.AdminAcls;
@@ -177,9 +177,9 @@ final class Coordination implements AutoCloseable {
     }
 
     /** The leader of a mirror's partition of the state topic coordinates it. */
-    void leaderships(List<Leadership> changed) {
+    void leaderships(List<LocalLeadership> changed) {
         boolean moved = false;
-        for (Leadership leadership : changed) {
+        for (LocalLeadership leadership : changed) {
             int partition = leadership.partition().partition();
             if (leadership.topic().equals(stateTopic)) {
                 moved |= leadership.isLed() ? led.add(partition) : led.remove(partition);

@@ -103,15 +103,15 @@ final class DaemonStatus implements MetricsSource {
                 : present.read(view -> VerifyFigures.of(view, ActorStatus.ids(statuses), nowMs))
                         .exceptionally(lost -> Map.of());
         return verified.thenApply(figures -> statuses.stream()
-                .map(actor -> row(actor, figures.getOrDefault(actor.place().id(), PartitionRow.Verified.NEVER)))
+                .map(actor -> row(actor, figures.getOrDefault(actor.partition().id(), PartitionRow.Verified.NEVER)))
                 .toList());
     }
 
     private static PartitionRow row(ActorStatus actor, PartitionRow.Verified verified) {
         return new PartitionRow(
-                actor.place().id().mirror(),
-                actor.place().topic(),
-                actor.place().id().partition(),
+                actor.partition().id().mirror(),
+                actor.partition().topic(),
+                actor.partition().id().partition(),
                 actor.state().name(),
                 actor.lag(),
                 actor.lagMs(),

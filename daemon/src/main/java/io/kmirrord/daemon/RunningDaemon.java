@@ -11,14 +11,14 @@ import io.kmirrord.daemon.monitoring.report.Reporter;
 import io.kmirrord.daemon.partition.EffectObserver;
 import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.partition.EngineParts;
-import io.kmirrord.daemon.partition.Leadership;
+import io.kmirrord.daemon.partition.LocalLeadership;
 import io.kmirrord.daemon.replication.Limits;
 import io.kmirrord.daemon.salvage.FreeSpace;
 import io.kmirrord.daemon.salvage.SalvageInventory;
 import io.kmirrord.daemon.salvage.SalvageStore;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.profile.SourceProfiles;
-import io.kmirrord.daemon.verify.Connector;
+import io.kmirrord.daemon.verify.ClusterConnector;
 import io.kmirrord.daemon.verify.Verifier;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.net.NettyResources;
@@ -112,7 +112,7 @@ final class RunningDaemon implements AutoCloseable {
                 topic,
                 writer,
                 engine::statuses,
-                new Connector(
+                new ClusterConnector(
                         sources,
                         network,
                         config.destination().client(),
@@ -137,7 +137,7 @@ final class RunningDaemon implements AutoCloseable {
         }
     }
 
-    void leaderships(List<Leadership> changed) {
+    void leaderships(List<LocalLeadership> changed) {
         coordination.leaderships(changed);
         engine.leaderships(changed);
     }

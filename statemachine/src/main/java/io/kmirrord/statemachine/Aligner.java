@@ -67,7 +67,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         return at instanceof Alignment.Asking asking
                 ? exchange(
                         asking.log(),
-                        EpochExchange.answer(asking.log(), asking.asked(), event.epoch(), event.endOffset()))
+                        EpochExchange.answer(asking.log(), asking.requested(), event.epoch(), event.endOffset()))
                 : Step.reject(state, event);
     }
 

@@ -40,7 +40,7 @@ public sealed interface Alignment {
     record Describing(Base base) implements Alignment {}
 
     /** Job 4: the source was asked where an epoch ends. */
-    record Asking(Base base, LocalLog log, EpochExchange.Ask asked) implements Alignment {}
+    record Asking(Base base, LocalLog log, EpochExchange.Ask requested) implements Alignment {}
 
     /** Job 4: the last batch that a cut would leave is being compared with the source's. */
     record Confirming(Base base, LocalLog log, long agreed, CutDecision decision) implements Alignment {}

@@ -81,7 +81,7 @@ record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
      */
     private Step mirrorAgain(Core core) {
         FailureCode code = state.failure().code();
-        if (code == FailureCode.LONG_PAUSE && LongPause.askedFor(core)) {
+        if (code == FailureCode.LONG_PAUSE && LongPause.isRequested(core)) {
             return LongPause.copyAnew(core, state.failure(), now);
         }
         return code == FailureCode.GAP

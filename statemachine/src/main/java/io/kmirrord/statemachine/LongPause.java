@@ -37,7 +37,7 @@ public final class LongPause {
         Memory memory = core.memory();
         // A new copy would take as long as one that never came to the end: only an operator may ask for that.
         boolean byItself = core.settings().onLongPause() == Settings.OnLongPause.FULL_COPY && memory.contactMs() > 0;
-        if (!byItself && !askedFor(core)) {
+        if (!byItself && !isRequested(core)) {
             return Entry.failed(state, failure, now);
         }
         return copyAnew(core, failure, now);
@@ -54,7 +54,7 @@ public final class LongPause {
     }
 
     /** Returns whether an operator agreed to overwrite this log after it had failed. */
-    static boolean askedFor(Core core) {
+    static boolean isRequested(Core core) {
         int failed = core.memory().failedRevision();
         return core.desired().overwriteLocal() && failed >= 0 && core.desired().revision() > failed;
     }

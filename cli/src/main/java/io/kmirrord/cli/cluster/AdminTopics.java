@@ -39,46 +39,46 @@ final class AdminTopics implements TopicLookup {
         try {
             admin = AnswerLimit.of(Admin.create(properties));
         } catch (KafkaException e) {
-            throw Problems.ofSettings(e);
+            throw ClientErrors.ofSettings(e);
         }
         limit = config.timeout().plusSeconds(5);
     }
 
     @Override
-    public Map<String, TopicFacts> describe(Collection<String> topics) {
-        var found = new TreeMap<String, TopicFacts>();
-        var described = Answers.await(
+    public Map<String, DestinationTopic> describe(Collection<String> topics) {
+        var found = new TreeMap<String, DestinationTopic>();
+        var described = CommandWaits.await(
                 Topics.describeEach(admin, topics, new DescribeTopicsOptions()), limit, "a description of topics");
         described.found().forEach((name, topic) -> found.put(name, facts(topic)));
         described.failed().forEach((name, problem) -> {
             if (!(problem instanceof AuthorizationException)) {
-                throw Problems.of(problem);
+                throw ClientErrors.of(problem);
             }
-            found.put(name, TopicFacts.HIDDEN);
+            found.put(name, DestinationTopic.HIDDEN);
         });
         return found;
     }
 
     @Override
     public Set<Integer> brokers() {
-        return Answers.await(admin.describeCluster().nodes(), limit, "a list of brokers").stream()
+        return CommandWaits.await(admin.describeCluster().nodes(), limit, "a list of brokers").stream()
                 .map(Node::id)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Override
     public Map<TopicPartition, Long> openTransactions(Collection<TopicPartition> partitions) {
-        return OpenTransactions.find(admin, partitions);
+        return UnstablePartitions.find(admin, partitions);
     }
 
-    private static TopicFacts facts(TopicDescription topic) {
+    private static DestinationTopic facts(TopicDescription topic) {
         var leaders = topic.partitions().stream().map(AdminTopics::leader).toList();
-        return new TopicFacts(Topics.id(topic.topicId()), leaders);
+        return new DestinationTopic(Topics.id(topic.topicId()), leaders);
     }
 
     private static int leader(TopicPartitionInfo partition) {
         var leader = partition.leader();
-        return leader == null || leader.isEmpty() ? TopicFacts.NO_LEADER : leader.id();
+        return leader == null || leader.isEmpty() ? DestinationTopic.NO_LEADER : leader.id();
     }
 
     @Override

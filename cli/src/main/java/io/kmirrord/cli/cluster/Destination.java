@@ -71,8 +71,8 @@ public final class Destination implements AutoCloseable {
             @Override
             public void changed(StateView view, List<StateRecord> records) {
                 for (var record : records) {
-                    if (record.key() instanceof RecordKey.Heartbeat beat && record.value() != null) {
-                        heardMs.put(beat.nodeId(), clock.millis());
+                    if (record.key() instanceof RecordKey.Heartbeat heartbeat && record.value() != null) {
+                        heardMs.put(heartbeat.nodeId(), clock.millis());
                     }
                 }
                 changes.offer(true);
@@ -87,7 +87,7 @@ public final class Destination implements AutoCloseable {
 
     /** Asks the view once it holds everything acknowledged before this call. */
     public <T> T readToEnd(Function<StateView, T> question) {
-        return Answers.await(topic.readToEnd(question), limit, "reading the state topic");
+        return CommandWaits.await(topic.readToEnd(question), limit, "reading the state topic");
     }
 
     /**
@@ -100,13 +100,13 @@ public final class Destination implements AutoCloseable {
         if (health.state() == Health.State.LOST) {
             throw CliError.STATE_TOPIC_LOST.with(health.text());
         }
-        return Answers.await(topic.read(question), limit, "a look at the state topic");
+        return CommandWaits.await(topic.read(question), limit, "a look at the state topic");
     }
 
     /** Writes, and returns once it is acknowledged. */
     public void write(List<StateRecord> records) {
         if (!records.isEmpty()) {
-            Answers.await(writer.write(records), limit, "writing to the state topic");
+            CommandWaits.await(writer.write(records), limit, "writing to the state topic");
         }
     }
 
@@ -133,7 +133,7 @@ public final class Destination implements AutoCloseable {
     /** Returns the figures of the last hour; of a mirror, or all for null. None, and a warning, where they cannot be read. */
     public Map<PartitionId, ProgressHistory> progress(@Nullable String mirror) {
         try {
-            return Answers.await(progress.lastHour(mirror), limit, "reading the progress topic");
+            return CommandWaits.await(progress.lastHour(mirror), limit, "reading the progress topic");
         } catch (CliException e) {
             warnings.add("offsets and lags are not known: " + e.getMessage());
             return Map.of();
@@ -143,7 +143,7 @@ public final class Destination implements AutoCloseable {
     /** As {@link #progress}, for an emergency: nothing if it is not answered within seconds. */
     public Map<PartitionId, ProgressHistory> progressAtHand(String mirror) {
         try {
-            return Answers.await(progress.lastHour(mirror), AT_HAND, "reading the progress topic");
+            return CommandWaits.await(progress.lastHour(mirror), AT_HAND, "reading the progress topic");
         } catch (CliException e) {
             return Map.of();
         }
@@ -154,8 +154,8 @@ public final class Destination implements AutoCloseable {
     }
 
     /** Returns the topics that there are, see {@link TopicLookup#describe}. */
-    public Map<String, TopicFacts> topics(Collection<String> names) {
-        var found = names.isEmpty() ? Map.<String, TopicFacts>of() : topics.describe(names);
+    public Map<String, DestinationTopic> topics(Collection<String> names) {
+        var found = names.isEmpty() ? Map.<String, DestinationTopic>of() : topics.describe(names);
         found.forEach((name, topic) -> {
             if (topic.isHidden()) {
                 hidden.add(name);
@@ -174,15 +174,15 @@ public final class Destination implements AutoCloseable {
         return topics.brokers();
     }
 
-    /** Returns the node whose daemon coordinates a mirror, {@link TopicFacts#NO_LEADER} if none does. */
+    /** Returns the node whose daemon coordinates a mirror, {@link DestinationTopic#NO_LEADER} if none does. */
     public int coordinatorNode(String mirror) {
-        return Answers.await(topic.leaders(), limit, "asking for leaders of the state topic")
-                .getOrDefault(StatePartitions.of(mirror), TopicFacts.NO_LEADER);
+        return CommandWaits.await(topic.leaders(), limit, "asking for leaders of the state topic")
+                .getOrDefault(StatePartitions.of(mirror), DestinationTopic.NO_LEADER);
     }
 
     /** Writes the whole state topic as JSON lines; returns the number of records. */
     public int exportTo(Writer out, long nowMs) {
-        return Answers.await(StateExport.export(topic, config, out, nowMs), limit, "exporting the state topic");
+        return CommandWaits.await(StateExport.export(topic, config, out, nowMs), limit, "exporting the state topic");
     }
 
     /**
@@ -192,9 +192,9 @@ public final class Destination implements AutoCloseable {
      */
     public int importFrom(Reader in, boolean force) {
         try {
-            return Answers.await(StateExport.importInto(topic, writer, in, force), limit, "importing");
+            return CommandWaits.await(StateExport.importInto(topic, writer, in, force), limit, "importing");
         } catch (StateTopicException e) {
-            throw Problems.of(e);
+            throw ClientErrors.of(e);
         }
     }
 

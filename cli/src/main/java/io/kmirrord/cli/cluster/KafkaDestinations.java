@@ -60,9 +60,9 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
                 ConnectionCheck.explain(config).forEach(problem -> notes.accept("no answer yet from " + problem));
             } catch (StateTopicException e) {
                 CompletableFuture<Void> unused = opening.thenAccept(StateTopic::close);
-                throw Problems.of(e);
+                throw ClientErrors.of(e);
             }
         }
-        return Answers.await(opening, config.timeout().plusSeconds(10), "opening the state topic");
+        return CommandWaits.await(opening, config.timeout().plusSeconds(10), "opening the state topic");
     }
 }

@@ -14,7 +14,7 @@ final class LoginProblems {
 
     static CliException of(AuthenticationException refused) {
         if (refused instanceof SslAuthenticationException) {
-            var why = String.valueOf(Problems.root(refused).getMessage());
+            var why = String.valueOf(ClientErrors.root(refused).getMessage());
             return CliError.LOGIN_REFUSED.withRemedy(remedyOfTls(why), "TLS: " + why);
         }
         var why = String.valueOf(refused.getMessage());

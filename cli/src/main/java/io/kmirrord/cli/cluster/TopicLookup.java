@@ -11,11 +11,11 @@ public interface TopicLookup extends AutoCloseable {
 
     /**
      * Returns what there is, by name; a topic that does not exist is left out. One that this user may not describe is
-     * {@link TopicFacts#HIDDEN}, and the others are not harmed by it. Blocks.
+     * {@link DestinationTopic#HIDDEN}, and the others are not harmed by it. Blocks.
      *
      * @throws io.kmirrord.cli.io.CliException UNREACHABLE
      */
-    Map<String, TopicFacts> describe(Collection<String> topics);
+    Map<String, DestinationTopic> describe(Collection<String> topics);
 
     /**
      * Returns the ids of the brokers that are up. Blocks.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.definitions;
 
-import io.kmirrord.cli.plan.ConfigPlan;
+import io.kmirrord.cli.plan.ConfigEditPlan;
 import io.kmirrord.cli.plan.CreatePlan;
 import io.kmirrord.cli.plan.PatternEdit;
 import io.kmirrord.cli.plan.Patterns;
@@ -37,9 +37,9 @@ public record ApplyPlan(MirrorDefinition wanted) {
                         .decide(view, stamp));
     }
 
-    private ConfigPlan changes(RecordValue.Mirror present) {
+    private ConfigEditPlan changes(RecordValue.Mirror present) {
         var config = wanted.config(present.config());
-        return new ConfigPlan(
+        return new ConfigEditPlan(
                 wanted.mirror(),
                 config,
                 present.config().keySet().stream()

@@ -9,40 +9,40 @@ import java.util.Map;
  * Heartbeats of the daemons. One that arrived while the command runs is judged by this host's clock; an older one only
  * by comparing its daemon's clock with this host's, so a clock that is wrong makes it look older or younger. Immutable.
  *
- * @param beats the newest by node id
+ * @param byNode the newest by node id
  * @param heardMs when one arrived here, by node id, for those that did
  * @param nowMs of this host
  */
-public record Heartbeats(Map<Integer, RecordValue.Heartbeat> beats, Map<Integer, Long> heardMs, long nowMs) {
+public record Heartbeats(Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer, Long> heardMs, long nowMs) {
     /** A daemon writes every 5 s. */
     public static final long FRESH_MS = 15_000;
 
     /** Returns why the daemon beside a node does not act, empty if it does. */
     public String problem(int node) {
-        var beat = beats.get(node);
-        if (beat == null) {
+        var heartbeat = byNode.get(node);
+        if (heartbeat == null) {
             return "no daemon was ever heard of beside node " + node;
         }
-        if (!beat.problem().isEmpty()) {
-            return "the daemon beside node " + node + " does nothing: " + beat.problem();
+        if (!heartbeat.problem().isEmpty()) {
+            return "the daemon beside node " + node + " does nothing: " + heartbeat.problem();
         }
-        var ageMs = ageMs(node, beat);
+        var ageMs = ageMs(node, heartbeat);
         if (ageMs > FRESH_MS) {
             return "the daemon beside node " + node + " was last heard of " + Durations.text(ageMs) + " ago";
         }
-        return beat.bridgeLinked() ? "" : "the storage bridge of node " + node + " is not linked";
+        return heartbeat.bridgeLinked() ? "" : "the storage bridge of node " + node + " is not linked";
     }
 
     /** Returns for how long a node's daemon has reported nothing, 0 while it does, or if it never did. */
     public long silentMs(int node) {
-        var beat = beats.get(node);
-        var ageMs = beat == null ? 0 : ageMs(node, beat);
+        var heartbeat = byNode.get(node);
+        var ageMs = heartbeat == null ? 0 : ageMs(node, heartbeat);
         return ageMs > FRESH_MS ? ageMs : 0;
     }
 
     /** Returns how long ago a node's daemon was heard of, at least 0; for a node that has a beat. */
-    public long ageMs(int node, RecordValue.Heartbeat beat) {
+    public long ageMs(int node, RecordValue.Heartbeat heartbeat) {
         var heard = heardMs.get(node);
-        return Math.max(0, nowMs - (heard == null ? beat.atMs() : heard));
+        return Math.max(0, nowMs - (heard == null ? heartbeat.atMs() : heard));
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.facts;
 
-import io.kmirrord.cli.cluster.TopicFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.StateView;
@@ -14,7 +14,7 @@ public final class Reason {
     private Reason() {}
 
     /** Returns why none of a topic's partitions can be served at the destination, empty if it is there. */
-    public static String ofTopic(StateView.DesiredTopic desired, boolean hadStates, @Nullable TopicFacts topic) {
+    public static String ofTopic(StateView.DesiredTopic desired, boolean hadStates, @Nullable DestinationTopic topic) {
         if (topic == null) {
             return hadStates ? DELETED : "not created at the destination yet";
         }
@@ -35,7 +35,7 @@ public final class Reason {
             StateView.DesiredTopic desired,
             int partition,
             @Nullable Recorded state,
-            @Nullable TopicFacts topic,
+            @Nullable DestinationTopic topic,
             Heartbeats heartbeats) {
         if (topic == null) {
             return ofTopic(desired, state != null, null);
@@ -44,8 +44,8 @@ public final class Reason {
         if (!other.isEmpty()) {
             return other;
         }
-        var leader = partition < topic.leaders().size() ? topic.leaders().get(partition) : TopicFacts.NO_LEADER;
-        if (leader == TopicFacts.NO_LEADER && !topic.isHidden()) {
+        var leader = partition < topic.leaders().size() ? topic.leaders().get(partition) : DestinationTopic.NO_LEADER;
+        if (leader == DestinationTopic.NO_LEADER && !topic.isHidden()) {
             return "has no leader";
         }
         var daemon = topic.isHidden() ? "" : heartbeats.problem(leader);

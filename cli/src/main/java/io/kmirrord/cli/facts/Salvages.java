@@ -24,7 +24,7 @@ public final class Salvages {
             }
         });
         if (found.isEmpty() && view.mirror(mirror).isEmpty()) {
-            MirrorFacts.of(view, mirror);
+            MirrorSnapshot.of(view, mirror);
         }
         return found;
     }

@@ -23,7 +23,7 @@ public record Mm2Migration(
         List<MirrorDefinition> mirrors,
         Map<String, String> profiles,
         List<String> notes,
-        Map<String, Fate> properties) {
+        Map<String, PropertyResult> properties) {
 
     /**
      * Converts a file.
@@ -67,7 +67,7 @@ public record Mm2Migration(
                 mirrors,
                 profiles,
                 notes,
-                properties.fates(new Leftovers(target, flows, properties.clusters())));
+                properties.fates(new UnconvertedProperties(target, flows, properties.clusters())));
     }
 
     private static String target(String file, List<Flow> enabled, Optional<String> wanted) {

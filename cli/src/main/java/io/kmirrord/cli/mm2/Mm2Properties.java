@@ -13,7 +13,7 @@ final class Mm2Properties {
     private static final String CLUSTERS = "clusters";
 
     private final Map<String, String> values;
-    private final Map<String, Fate> fates = new TreeMap<>();
+    private final Map<String, PropertyResult> fates = new TreeMap<>();
 
     Mm2Properties(Map<String, String> values) {
         this.values = new TreeMap<>(values);
@@ -31,7 +31,7 @@ final class Mm2Properties {
     }
 
     List<String> clusters() {
-        fates.put(CLUSTERS, Fate.takenOver("names of mirrors and source profiles"));
+        fates.put(CLUSTERS, PropertyResult.takenOver("names of mirrors and source profiles"));
         return list(values.getOrDefault(CLUSTERS, ""));
     }
 
@@ -51,7 +51,7 @@ final class Mm2Properties {
      * @param where it goes, for the operator
      */
     Optional<String> ofFlow(Flow flow, String key, String where) {
-        return take(List.of(flow.prefix() + key, key), Fate.takenOver(where));
+        return take(List.of(flow.prefix() + key, key), PropertyResult.takenOver(where));
     }
 
     /** Takes a property of the clients of a source over: the most special value that there is. */
@@ -63,17 +63,17 @@ final class Mm2Properties {
                         flow.source() + ".consumer." + key,
                         flow.source() + "." + key,
                         key),
-                Fate.takenOver(where));
+                PropertyResult.takenOver(where));
     }
 
-    private Optional<String> take(List<String> keys, Fate fate) {
+    private Optional<String> take(List<String> keys, PropertyResult result) {
         var found = keys.stream().filter(values::containsKey).toList();
         for (var key : found) {
             if (key.equals(found.get(0))) {
-                fates.put(key, fate);
+                fates.put(key, result);
             } else {
                 // Another flow may have taken it.
-                fates.putIfAbsent(key, Fate.notNeeded(found.get(0) + " is stronger"));
+                fates.putIfAbsent(key, PropertyResult.notNeeded(found.get(0) + " is stronger"));
             }
         }
         return found.isEmpty()
@@ -82,7 +82,7 @@ final class Mm2Properties {
     }
 
     /** Returns what becomes of every property, by key. */
-    Map<String, Fate> fates(Leftovers leftovers) {
+    Map<String, PropertyResult> fates(UnconvertedProperties leftovers) {
         values.forEach((key, value) -> fates.computeIfAbsent(key, missing -> leftovers.of(key, value.trim())));
         return fates;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
@@ -19,7 +19,7 @@ public record CheckPlan(String mirror, Map<String, String> config, List<String> 
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
      */
     public static CheckPlan of(StateView view, String mirror) {
-        var present = MirrorFacts.definition(view, mirror);
+        var present = MirrorSnapshot.definition(view, mirror);
         return new CheckPlan(mirror, present.config(), present.includes(), present.excludes());
     }
 

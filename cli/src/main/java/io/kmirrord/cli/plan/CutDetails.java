@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
@@ -34,7 +34,7 @@ public record CutDetails(int cuts, long records, long bytes, Map<String, String>
     }
 
     /** Reads it off the states of the topics that were to be mirrored. */
-    public static CutDetails of(MirrorFacts facts, List<Goal> goals) {
+    public static CutDetails of(MirrorSnapshot facts, List<Goal> goals) {
         var sum = Cuts.NONE;
         var topics = new TreeMap<String, String>();
         for (var goal : goals) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.cluster.TopicFacts;
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Reason;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.Desired;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  *
  * @param topics what the destination has of the mirror's topics
  */
-public record DeletePlan(String mirror, Map<String, TopicFacts> topics) {
+public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
     /** Loss that the operator has to agree to. */
     public static final String FORGETS = "forgets where its topics ended: a failback then copies all of them in full";
 
@@ -32,7 +32,7 @@ public record DeletePlan(String mirror, Map<String, TopicFacts> topics) {
      *     partitions cannot be counted
      */
     public Plan decide(StateView view, Stamp stamp) {
-        var facts = MirrorFacts.of(view, mirror);
+        var facts = MirrorSnapshot.of(view, mirror);
         var hidden = topics.entrySet().stream()
                 .filter(topic -> topic.getValue().isHidden())
                 .map(Map.Entry::getKey)
@@ -83,7 +83,7 @@ public record DeletePlan(String mirror, Map<String, TopicFacts> topics) {
         return topics == 0 ? List.of(kept) : List.of(kept, FORGETS);
     }
 
-    private boolean isStopped(MirrorFacts facts, StateView.DesiredTopic desired) {
+    private boolean isStopped(MirrorSnapshot facts, StateView.DesiredTopic desired) {
         if (desired.state() != Desired.STOPPED) {
             return false;
         }

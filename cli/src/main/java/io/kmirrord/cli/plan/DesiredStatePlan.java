@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
@@ -32,7 +32,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES, TOPIC_STOPPED
      */
     public Plan decide(StateView view, Stamp stamp) {
-        return decide(view, stamp, MirrorFacts.of(view, mirror).topics().keySet());
+        return decide(view, stamp, MirrorSnapshot.of(view, mirror).topics().keySet());
     }
 
     /**
@@ -40,7 +40,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
      * source, and not what came since.
      */
     public Plan decide(StateView view, Stamp stamp, Set<String> among) {
-        var facts = MirrorFacts.of(view, mirror);
+        var facts = MirrorSnapshot.of(view, mirror);
         var topics = matching(facts, patterns);
         var steps = new ArrayList<String>();
         var writes = new ArrayList<StateRecord>();
@@ -100,7 +100,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
     }
 
     /** Returns the desired states of the topics that patterns match, each of which must match one; all for none. */
-    public static List<StateView.DesiredTopic> matching(MirrorFacts facts, TopicPatterns patterns) {
+    public static List<StateView.DesiredTopic> matching(MirrorSnapshot facts, TopicPatterns patterns) {
         Map<String, StateView.DesiredTopic> topics = facts.topics();
         var unmatched = patterns.unmatchedBy(topics.keySet());
         if (!unmatched.isEmpty()) {
@@ -113,7 +113,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
     }
 
     /** Returns why a topic is skipped, empty if it is not; naming a topic that cannot be meant is an error. */
-    private String skipped(MirrorFacts facts, StateView.DesiredTopic topic) {
+    private String skipped(MirrorSnapshot facts, StateView.DesiredTopic topic) {
         if (verb == DesiredStateVerb.RECOVER) {
             return facts.statesOf(topic.topicId()).values().stream().anyMatch(state -> isFailed(topic, state))
                     ? ""

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -27,7 +27,7 @@ public record DiffPlan(String mirror, TopicPatterns patterns, List<Subject> subj
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
      */
     public Decision decide(StateView view, Stamp stamp) {
-        var unused = MirrorFacts.definition(view, mirror);
+        var unused = MirrorSnapshot.definition(view, mirror);
         var key = new RecordKey.Request(mirror, stamp.operationId());
         var records = new ArrayList<StateRecord>();
         records.add(new StateRecord(

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -34,7 +34,7 @@ public record PromotePlan(String mirror, TopicPatterns patterns, long expiresMs)
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES
      */
     public Decision decide(StateView view, Stamp stamp) {
-        var topics = DesiredStatePlan.matching(MirrorFacts.of(view, mirror), patterns).stream()
+        var topics = DesiredStatePlan.matching(MirrorSnapshot.of(view, mirror), patterns).stream()
                 .filter(desired -> desired.state() != Desired.STOPPED)
                 .map(StateView.DesiredTopic::topic)
                 .toList();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
@@ -32,7 +32,7 @@ public record StopDetails(long abortedTransactions, long missing, Map<String, St
     private static final String TOPIC = "stopped.";
 
     /** Reads it off the states of the topics that were to be stopped. */
-    public static StopDetails of(MirrorFacts facts, List<Goal> goals, Map<PartitionId, ProgressHistory> progress) {
+    public static StopDetails of(MirrorSnapshot facts, List<Goal> goals, Map<PartitionId, ProgressHistory> progress) {
         var positions = new TreeMap<String, String>();
         var aborted = 0L;
         var missing = 0L;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -25,7 +25,7 @@ public record SyncPlan(String mirror, long expiresMs) {
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
      */
     public Decision decide(StateView view, Stamp stamp) {
-        var facts = MirrorFacts.of(view, mirror);
+        var facts = MirrorSnapshot.of(view, mirror);
         var key = new RecordKey.Request(facts.mirror(), stamp.operationId());
         var records = new ArrayList<StateRecord>();
         records.add(stamp.operation(mirror, "sync", List.of()));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.VerifySettings;
@@ -31,7 +31,7 @@ public record VerifyRequestPlan(String mirror, TopicPatterns patterns, Optional<
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES
      */
     public StateRecord decide(StateView view, Stamp stamp) {
-        var definition = MirrorFacts.definition(view, mirror);
+        var definition = MirrorSnapshot.definition(view, mirror);
         var topics = view.topics(mirror).keySet();
         var unmatched = patterns.unmatchedBy(topics);
         if (!unmatched.isEmpty()) {
@@ -52,7 +52,7 @@ public record VerifyRequestPlan(String mirror, TopicPatterns patterns, Optional<
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
      */
     public static List<StateRecord> withdrawn(StateView view, String mirror, long nowMs) {
-        var unused = MirrorFacts.definition(view, mirror);
+        var unused = MirrorSnapshot.definition(view, mirror);
         return view.openRequests(mirror, nowMs).entrySet().stream()
                 .filter(request -> request.getValue() instanceof RecordValue.VerifyRequest)
                 .map(request -> OpenRequests.tombstone(request.getKey()))

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.arrival.Arrived;
-import io.kmirrord.cli.arrival.PartitionArrival;
+import io.kmirrord.cli.progress.GoalStatus;
+import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.TextTable;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public record ChangeReport(
         String mirror,
         Phase phase,
         List<String> steps,
-        List<PartitionArrival> partitions,
+        List<PartitionResult> partitions,
         List<String> notes,
         Map<String, String> details)
         implements Report {
@@ -41,7 +41,7 @@ public record ChangeReport(
 
     @Override
     public int exitCode() {
-        if (partitions.stream().allMatch(partition -> partition.arrived() == Arrived.YES)) {
+        if (partitions.stream().allMatch(partition -> partition.arrived() == GoalStatus.YES)) {
             return ExitCode.OK;
         }
         return phase == Phase.OUT_OF_TIME ? ExitCode.TIMEOUT : ExitCode.PARTIAL;
@@ -60,16 +60,16 @@ public record ChangeReport(
         if (partitions.isEmpty()) {
             return steps.isEmpty() ? "nothing to do" : "done";
         }
-        var arrived = partitions.size() - missing().size();
-        var count = arrived == partitions.size()
-                ? "all " + arrived + " partitions are done"
-                : arrived + " of " + partitions.size() + " partitions are done";
+        var done = partitions.size() - missing().size();
+        var count = done == partitions.size()
+                ? "all " + done + " partitions are done"
+                : done + " of " + partitions.size() + " partitions are done";
         return phase == Phase.OUT_OF_TIME ? count + " when the time was over" : count;
     }
 
-    private List<PartitionArrival> missing() {
+    private List<PartitionResult> missing() {
         return partitions.stream()
-                .filter(partition -> partition.arrived() != Arrived.YES)
+                .filter(partition -> partition.arrived() != GoalStatus.YES)
                 .toList();
     }
 
@@ -92,7 +92,7 @@ public record ChangeReport(
         var table = new TextTable("PARTITION", "STATE", "PROGRESS", "REASON");
         missing()
                 .forEach(row -> table.row(
-                        row.topic() + (row.partition() == PartitionArrival.WHOLE_TOPIC ? "" : "-" + row.partition()),
+                        row.topic() + (row.partition() == PartitionResult.WHOLE_TOPIC ? "" : "-" + row.partition()),
                         row.state(),
                         row.arrived(),
                         row.reason() + (row.remedy().isEmpty() ? "" : "; what to do: " + row.remedy())));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.TextTable;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public record ConfigReport(
         @Nullable String sourceClusterId)
         implements Report {
 
-    public static ConfigReport of(MirrorFacts facts) {
+    public static ConfigReport of(MirrorSnapshot facts) {
         var definition = facts.definition();
         return new ConfigReport(
                 facts.mirror(),

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 record DaemonReport(int node, String host, String version, boolean bridgeLinked, String lastSign, String problem) {
 
     static List<DaemonReport> of(Heartbeats heartbeats) {
-        return new TreeMap<>(heartbeats.beats())
+        return new TreeMap<>(heartbeats.byNode())
                 .entrySet().stream()
                         .map(entry -> new DaemonReport(
                                 entry.getKey(),

@@ -126,10 +126,10 @@ public record DiffReport(
     }
 
     public String summary() {
-        var look = differences.stream().filter(row -> !row.intended()).count();
-        var intended = differences.size() - look;
+        var unintended = differences.stream().filter(row -> !row.intended()).count();
+        var intended = differences.size() - unintended;
         var text = new ArrayList<String>();
-        text.add((look == 0 ? "no differences" : look == 1 ? "1 difference" : look + " differences") + " in "
+        text.add((unintended == 0 ? "no differences" : unintended == 1 ? "1 difference" : unintended + " differences") + " in "
                 + (subjects.isEmpty() ? "nothing" : String.join(", ", subjects)));
         if (intended > 0) {
             text.add(intended + " intended");

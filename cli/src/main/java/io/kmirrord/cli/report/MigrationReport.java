@@ -3,7 +3,7 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.definitions.MirrorsYaml;
 import io.kmirrord.cli.io.TextTable;
-import io.kmirrord.cli.mm2.Fate;
+import io.kmirrord.cli.mm2.PropertyResult;
 import io.kmirrord.cli.mm2.Mm2Migration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +31,7 @@ public record MigrationReport(String file, Mm2Migration migration) {
         comments.add("");
         var table = new TextTable("PROPERTY", "BECOMES", "WHERE, OR WHY");
         migration.properties().entrySet().stream()
-                .sorted(Comparator.comparing((Map.Entry<String, Fate> property) ->
+                .sorted(Comparator.comparing((Map.Entry<String, PropertyResult> property) ->
                                 property.getValue().kind())
                         .thenComparing(Map.Entry::getKey))
                 .forEach(property -> table.row(

@@ -2,9 +2,9 @@
 package io.kmirrord.cli.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.kmirrord.cli.cluster.TopicFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.Heartbeats;
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -51,8 +51,8 @@ public record MirrorReport(
      * @param wanted which topics
      */
     public static MirrorReport of(
-            MirrorFacts facts,
-            Map<String, TopicFacts> topics,
+            MirrorSnapshot facts,
+            Map<String, DestinationTopic> topics,
             Map<PartitionId, ProgressHistory> progress,
             Heartbeats heartbeats,
             Predicate<String> wanted) {

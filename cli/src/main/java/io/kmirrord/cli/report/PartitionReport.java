@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.cluster.TopicFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.Reason;
 import io.kmirrord.cli.io.Durations;
@@ -65,7 +65,7 @@ record PartitionReport(
             StateView.DesiredTopic desired,
             int partition,
             @Nullable Recorded state,
-            @Nullable TopicFacts topic,
+            @Nullable DestinationTopic topic,
             @Nullable ProgressHistory history,
             Heartbeats heartbeats,
             int maxAttempts) {
@@ -130,11 +130,11 @@ record PartitionReport(
         return value < 0 ? null : value;
     }
 
-    private static @Nullable Integer leader(@Nullable TopicFacts topic, int partition) {
+    private static @Nullable Integer leader(@Nullable DestinationTopic topic, int partition) {
         if (topic == null || partition >= topic.leaders().size()) {
             return null;
         }
         var leader = topic.leaders().get(partition);
-        return leader == TopicFacts.NO_LEADER ? null : leader;
+        return leader == DestinationTopic.NO_LEADER ? null : leader;
     }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.cluster.TopicFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.Heartbeats;
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Reason;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.statemachine.PartitionId;
@@ -35,9 +35,9 @@ record TopicReport(
         List<PartitionReport> partitions) {
 
     static TopicReport of(
-            MirrorFacts facts,
+            MirrorSnapshot facts,
             StateView.DesiredTopic desired,
-            @Nullable TopicFacts topic,
+            @Nullable DestinationTopic topic,
             Map<PartitionId, ProgressHistory> progress,
             Heartbeats heartbeats,
             int maxAttempts) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.arrival.VerifiedPartition;
+import io.kmirrord.cli.progress.VerifiedPartition;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.TextTable;

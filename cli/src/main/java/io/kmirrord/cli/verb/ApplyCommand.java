@@ -4,7 +4,7 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.definitions.ApplyPlan;
 import io.kmirrord.cli.definitions.MirrorsFile;
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.DeletePlan;
@@ -96,7 +96,7 @@ final class ApplyCommand extends ClusterVerb {
 
     /** Deletes what was never started. What was stopped knows where it ended, and a file must not make a failback copy everything. */
     private List<Row> prune(Destination destination, Set<String> named, Stamp stamp) {
-        var others = destination.readToEnd(view -> MirrorFacts.of(
+        var others = destination.readToEnd(view -> MirrorSnapshot.of(
                 view,
                 view.mirrors().stream()
                         .filter(mirror -> !named.contains(mirror))

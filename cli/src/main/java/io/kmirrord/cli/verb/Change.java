@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.arrival.Arrivals;
-import io.kmirrord.cli.arrival.PartitionArrival;
-import io.kmirrord.cli.arrival.Waiter;
+import io.kmirrord.cli.progress.GoalCheck;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.CutDetails;
@@ -104,18 +104,18 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
             Plan plan,
             Waiter waiter,
             Map<String, String> details,
-            List<PartitionArrival> settled) {
-        var arrivals = new ArrayList<PartitionArrival>(settled);
+            List<PartitionResult> settled) {
+        var results = new ArrayList<PartitionResult>(settled);
         if (!plan.goals().isEmpty()) {
-            arrivals.addAll(waiter.arrivals(mirror, plan.goals()));
+            results.addAll(waiter.results(mirror, plan.goals()));
         }
-        var phase = Arrivals.ended(arrivals) ? Phase.ENDED : Phase.OUT_OF_TIME;
+        var phase = GoalCheck.ended(results) ? Phase.ENDED : Phase.OUT_OF_TIME;
         var shown = new TreeMap<>(details);
         var recorded = new TreeMap<String, String>();
         if (plan.goals().stream().anyMatch(goal -> goal.desired() == Desired.STOPPED)) {
             var progress = destination.progressAtHand(mirror);
             var stopped =
-                    destination.read(view -> StopDetails.of(MirrorFacts.of(view, mirror), plan.goals(), progress));
+                    destination.read(view -> StopDetails.of(MirrorSnapshot.of(view, mirror), plan.goals(), progress));
             recorded.putAll(stopped.details());
             if (stopped.missing() > 0) {
                 shown.put(StopDetails.MISSING, Long.toString(stopped.missing()));
@@ -125,13 +125,13 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
             }
         }
         if (CutDetails.concern(plan.goals())) {
-            var cut = destination.read(view -> CutDetails.of(MirrorFacts.of(view, mirror), plan.goals()));
+            var cut = destination.read(view -> CutDetails.of(MirrorSnapshot.of(view, mirror), plan.goals()));
             recorded.putAll(cut.details());
             if (cut.cuts() > 0) {
                 shown.put(CutDetails.RECORDS, cut.summary(mirror));
             }
         }
-        return finish(destination, plan, report(plan, phase, arrivals, shown), recorded);
+        return finish(destination, plan, report(plan, phase, results, shown), recorded);
     }
 
     private int finish(Destination destination, Plan plan, ChangeReport report, Map<String, String> details) {
@@ -156,7 +156,7 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
         return stamp.outcome(mirror, false, message, verb.context().clock().millis(), Map.of());
     }
 
-    private ChangeReport report(Plan plan, Phase phase, List<PartitionArrival> arrivals, Map<String, String> details) {
-        return new ChangeReport(name, mirror, phase, plan.steps(), arrivals, plan.notes(), details);
+    private ChangeReport report(Plan plan, Phase phase, List<PartitionResult> results, Map<String, String> details) {
+        return new ChangeReport(name, mirror, phase, plan.steps(), results, plan.notes(), details);
     }
 }

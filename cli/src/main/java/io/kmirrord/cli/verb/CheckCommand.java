@@ -24,7 +24,7 @@ final class CheckCommand extends MirrorVerb {
         var wait = Durations.parse(timeout);
         try (var destination = open(false)) {
             var plan = destination.readToEnd(view -> CheckPlan.of(view, mirror));
-            return print(new SourceCheck(this, wait)
+            return print(new SourceCheckRequest(this, wait)
                     .run(destination, plan, context().stamp().operationId()));
         }
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.facts.MirrorFacts;
-import io.kmirrord.cli.plan.ConfigPlan;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.plan.ConfigEditPlan;
 import io.kmirrord.cli.plan.PatternEdit;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.report.ConfigReport;
@@ -71,7 +71,7 @@ final class ConfigCommand extends MirrorVerb {
     @Override
     int run() {
         change.timeout();
-        var plan = new ConfigPlan(
+        var plan = new ConfigEditPlan(
                 mirror,
                 PropertyFiles.assignments(set),
                 unset,
@@ -87,7 +87,7 @@ final class ConfigCommand extends MirrorVerb {
                 return new Change(this, change, "config", mirror, stamp)
                         .run(destination, view -> plan.decide(view, stamp));
             }
-            return print(ConfigReport.of(destination.readToEnd(view -> MirrorFacts.of(view, mirror))));
+            return print(ConfigReport.of(destination.readToEnd(view -> MirrorSnapshot.of(view, mirror))));
         }
     }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.arrival.Waiter;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.cluster.TopicFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
@@ -43,7 +43,7 @@ record CoordinatorAnswer(
     private CliException noAnswer(Destination destination, long expiresMs) {
         var mirror = verb.mirror;
         var node = destination.coordinatorNode(mirror);
-        var problem = node == TopicFacts.NO_LEADER
+        var problem = node == DestinationTopic.NO_LEADER
                 ? "the mirror's partition of the state topic has no leader"
                 : verb.heartbeats(destination).problem(node);
         var awaySinceMs = destination.progressAtHand(mirror).values().stream()

@@ -78,7 +78,7 @@ final class CreateCommand extends ClusterVerb {
                 // Before the daemons are troubled.
                 destination.readToEnd(view -> create.decide(view, stamp));
                 var report =
-                        new SourceCheck(this, change.timeout()).run(destination, create.check(), stamp.operationId());
+                        new SourceCheckRequest(this, change.timeout()).run(destination, create.check(), stamp.operationId());
                 note(report.summary());
                 if (!report.isOk() && !change.dryRun()) {
                     note("create " + mirror + ": nothing was created, as not every daemon can use the source");

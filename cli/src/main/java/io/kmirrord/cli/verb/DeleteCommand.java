@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.plan.DeletePlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +17,7 @@ final class DeleteCommand extends MirrorVerb {
     private ChangeOptions change = new ChangeOptions();
 
     @Mixin
-    private Agreement agreement = new Agreement();
+    private Confirmation agreement = new Confirmation();
 
     @Override
     int run() {
@@ -25,7 +25,7 @@ final class DeleteCommand extends MirrorVerb {
         var stamp = context().stamp();
         try (var destination = open(false)) {
             var names = destination.readToEnd(
-                    view -> MirrorFacts.of(view, mirror).topics().keySet());
+                    view -> MirrorSnapshot.of(view, mirror).topics().keySet());
             var plan = new DeletePlan(mirror, destination.topics(names));
             if (!change.dryRun()) {
                 destination.readToEnd(view -> plan.decide(view, stamp));

@@ -3,7 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.definitions.MirrorsYaml;
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Json;
 import io.kmirrord.cli.io.OutputFormat;
@@ -27,7 +27,7 @@ final class ExportCommand extends ClusterVerb {
             var definitions = destination.readToEnd(view -> (mirrors.isEmpty() ? view.mirrors() : mirrors)
                     .stream()
                             .distinct()
-                            .map(mirror -> MirrorDefinition.of(mirror, MirrorFacts.definition(view, mirror)))
+                            .map(mirror -> MirrorDefinition.of(mirror, MirrorSnapshot.definition(view, mirror)))
                             .toList());
             if (format() == OutputFormat.JSON) {
                 context().console().result(OutputFormat.JSON, Json.of(MirrorsYaml.tree(definitions)));

@@ -34,7 +34,7 @@ final class PromoteCommand extends MirrorVerb {
     private ChangeOptions change = new ChangeOptions();
 
     @Mixin
-    private Agreement agreement = new Agreement();
+    private Confirmation agreement = new Confirmation();
 
     @Override
     int run() {

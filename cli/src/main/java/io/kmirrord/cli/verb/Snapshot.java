@@ -3,7 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
-import io.kmirrord.cli.facts.MirrorFacts;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
@@ -18,7 +18,7 @@ final class Snapshot {
     static List<MirrorReport> of(
             Destination destination, Optional<String> mirror, TopicPatterns patterns, Heartbeats heartbeats) {
         var facts = destination.readToEnd(
-                view -> MirrorFacts.of(view, mirror.map(List::of).orElseGet(view::mirrors)));
+                view -> MirrorSnapshot.of(view, mirror.map(List::of).orElseGet(view::mirrors)));
         var names = new TreeSet<String>();
         facts.forEach(each -> names.addAll(each.topics().keySet()));
         names.removeIf(name -> !patterns.isEmpty() && !patterns.matches(name));

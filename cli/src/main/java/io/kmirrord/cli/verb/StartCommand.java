@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.arrival.PartitionArrival;
-import io.kmirrord.cli.arrival.Waiter;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
-import io.kmirrord.cli.plan.StartPlan;
+import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -101,7 +101,7 @@ final class StartCommand extends MirrorVerb {
         var excluded = Patterns.parse(excludes);
         var carried = new Change(this, change, "start", mirror, stamp);
         try (var destination = open(false)) {
-            var start = new StartPlan(
+            var start = new StartRequestPlan(
                     mirror,
                     includes,
                     excluded,
@@ -131,7 +131,7 @@ final class StartCommand extends MirrorVerb {
     }
 
     /** Only the daemons know what is at the source, and what would be cut here. */
-    private int preview(Destination destination, Change carried, StartPlan.Decision decision, long expiresMs) {
+    private int preview(Destination destination, Change carried, StartRequestPlan.Decision decision, long expiresMs) {
         var notes = new ArrayList<String>();
         var details = new TreeMap<String, String>();
         for (var record : decision.plan().records()) {
@@ -152,7 +152,7 @@ final class StartCommand extends MirrorVerb {
     }
 
     /** Waits for the daemon's answer, if it is asked anything, and then for every topic that starts. */
-    private int await(Destination destination, Change carried, StartPlan.Decision decision, long expiresMs) {
+    private int await(Destination destination, Change carried, StartRequestPlan.Decision decision, long expiresMs) {
         var waiter = carried.waiter(destination);
         var request = decision.request();
         var goals = new ArrayList<Goal>(decision.plan().goals());
@@ -173,7 +173,7 @@ final class StartCommand extends MirrorVerb {
                 plan,
                 waiter,
                 details,
-                refused.stream().map(PartitionArrival::refused).toList());
+                refused.stream().map(PartitionResult::refused).toList());
     }
 
     private static List<String> names(String list) {

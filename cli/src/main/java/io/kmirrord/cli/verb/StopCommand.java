@@ -22,7 +22,7 @@ final class StopCommand extends DesiredStateCommand {
     private boolean degraded;
 
     @Mixin
-    private Agreement agreement = new Agreement();
+    private Confirmation agreement = new Confirmation();
 
     StopCommand(DesiredStateVerb verb) {
         super(verb);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.arrival.Verifications;
-import io.kmirrord.cli.arrival.VerifiedPartition;
-import io.kmirrord.cli.arrival.Waiter;
+import io.kmirrord.cli.progress.Verifications;
+import io.kmirrord.cli.progress.VerifiedPartition;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.cluster.TopicFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
@@ -125,7 +125,7 @@ final class VerifyCommand extends MirrorVerb {
                 this::note,
                 "it goes on without this command; mirrorctl verify " + mirror + " --status shows how far it is");
         var here = here(destination, destination.read(this::read));
-        var told = new long[] {-1};
+        var reported = new long[] {-1};
         return waiter.until(
                 () -> {
                     var partitions = destination
@@ -134,8 +134,8 @@ final class VerifyCommand extends MirrorVerb {
                     var done = partitions.stream()
                             .filter(VerifiedPartition::isOver)
                             .count();
-                    if (done != told[0]) {
-                        told[0] = done;
+                    if (done != reported[0]) {
+                        reported[0] = done;
                         note("verify " + mirror + ": " + done + " of " + partitions.size() + " partitions compared");
                     }
                     return partitions;
@@ -147,7 +147,7 @@ final class VerifyCommand extends MirrorVerb {
         return Verifications.of(view, mirror, context().clock().millis());
     }
 
-    private static Map<String, TopicFacts> here(Destination destination, Verifications seen) {
+    private static Map<String, DestinationTopic> here(Destination destination, Verifications seen) {
         return destination.topics(seen.facts().topics().keySet());
     }
 }

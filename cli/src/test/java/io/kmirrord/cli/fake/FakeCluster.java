@@ -4,7 +4,7 @@ package io.kmirrord.cli.fake;
 import io.kmirrord.cli.Mirrorctl;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.Destinations;
-import io.kmirrord.cli.cluster.TopicFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.cluster.TopicLookup;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Console;
@@ -40,7 +40,7 @@ public final class FakeCluster {
     public static final long NOW_MS = Instant.parse("2026-12-01T12:00:00Z").toEpochMilli();
 
     public final FakeStateTopic state = new FakeStateTopic();
-    public final Map<String, TopicFacts> topics = new TreeMap<>();
+    public final Map<String, DestinationTopic> topics = new TreeMap<>();
     public final Map<PartitionId, PartitionProgress> progress = new HashMap<>();
     /** Reports of some minutes ago. */
     public final Map<PartitionId, PartitionProgress> earlier = new HashMap<>();
@@ -131,7 +131,7 @@ public final class FakeCluster {
 
     private final class Topics implements TopicLookup {
         @Override
-        public Map<String, TopicFacts> describe(Collection<String> names) {
+        public Map<String, DestinationTopic> describe(Collection<String> names) {
             var found = new TreeMap<>(topics);
             found.keySet().retainAll(List.copyOf(names));
             return found;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
-import io.kmirrord.cli.cluster.TopicFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
@@ -161,8 +161,8 @@ public final class Samples {
                 new RecordValue.Heartbeat(1, "host-" + node, "0.1.0", true, FakeCluster.NOW_MS - ageMs));
     }
 
-    public static TopicFacts facts(String topic, Integer... leaders) {
-        return new TopicFacts(id(topic), Arrays.asList(leaders));
+    public static DestinationTopic facts(String topic, Integer... leaders) {
+        return new DestinationTopic(id(topic), Arrays.asList(leaders));
     }
 
     public static PartitionProgress progress(String mirror, String topic, int partition, long source, long local) {

@@ -140,7 +140,7 @@ final class Mm2MigrationTest {
     void theValueOfAFlowIsStrongerThanThatOfAll() {
         var migration = migrate(Map.of("topics", "x", "a->b.topics", "y"));
         assertThat(migration.mirrors().get(0).topics()).containsExactly("y");
-        assertThat(migration.properties().get("topics")).isEqualTo(Fate.notNeeded("a->b.topics is stronger"));
+        assertThat(migration.properties().get("topics")).isEqualTo(PropertyResult.notNeeded("a->b.topics is stronger"));
     }
 
     @Test

@@ -6,7 +6,7 @@ import static io.kmirrord.cli.verb.VerbFixture.refused;
 import static io.kmirrord.cli.verb.VerbFixture.west;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.cluster.TopicFacts;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
@@ -20,7 +20,7 @@ final class HiddenTopicsTest {
 
     @BeforeEach
     void hide() {
-        cluster.topics.put("users", TopicFacts.HIDDEN);
+        cluster.topics.put("users", DestinationTopic.HIDDEN);
     }
 
     @Test

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.check;
 
-import io.kmirrord.daemon.source.Failures;
+import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
@@ -62,7 +62,7 @@ record BrokerCheck(WireClient client, Findings findings) {
                 }
             }
         } catch (RuntimeException e) {
-            Failure failure = Failures.of(e);
+            Failure failure = PartitionFailures.of(e);
             findings.add("broker " + broker, failure.detail(), failure.code().remedy());
         }
     }

@@ -3,7 +3,7 @@ package io.kmirrord.daemon.check;
 
 import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.daemon.partition.SourceConnection;
-import io.kmirrord.daemon.source.Failures;
+import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.profile.ProfileException;
 import io.kmirrord.daemon.sync.acls.AclAnswer;
@@ -90,7 +90,7 @@ final class SourceCheck {
     }
 
     private void failed(String what, Throwable problem) {
-        Failure failure = Failures.of(problem);
+        Failure failure = PartitionFailures.of(problem);
         findings.add(what, failure.detail(), failure.code().remedy());
     }
 
@@ -189,7 +189,7 @@ final class SourceCheck {
     private void admin(String what, RuntimeException problem) {
         findings.add(
                 what,
-                Failures.of(problem).detail(),
+                PartitionFailures.of(problem).detail(),
                 "if records can be read: let the addresses that the brokers advertise be reachable from this host, as"
                         + " sources.md says of address.map");
     }

@@ -37,7 +37,7 @@ final class DrainRun {
     private final AdminClientConfig config;
     private final List<Node> brokers;
     private final long within;
-    private final Map<Integer, Draw> draws = new HashMap<>();
+    private final Map<Integer, BrokerDrain> draws = new HashMap<>();
     private final Map<Integer, Long> notBefore = new HashMap<>();
     private volatile boolean stopped;
 
@@ -45,7 +45,7 @@ final class DrainRun {
         this.config = config;
         this.brokers = brokers;
         this.within = within.toMillis();
-        brokers.forEach(broker -> draws.put(broker.id(), Draw.begin(least)));
+        brokers.forEach(broker -> draws.put(broker.id(), BrokerDrain.begin(least)));
     }
 
     void stop() {
@@ -53,7 +53,7 @@ final class DrainRun {
     }
 
     /** Returns how it ended, by broker. Blocks for as long as it may take at most. */
-    Map<Integer, Draw> run() {
+    Map<Integer, BrokerDrain> run() {
         try (Metrics metrics = new Metrics();
                 NetworkClient client = client(metrics)) {
             long begin = System.nanoTime();
@@ -62,7 +62,7 @@ final class DrainRun {
                 brokers.forEach(broker -> ask(client, broker, nowMs));
                 client.poll(Math.max(0, Math.min(POLL_MS, within - elapsed(begin))), nowMs)
                         .forEach(this::answered);
-                brokers.forEach(broker -> look(client, broker));
+                brokers.forEach(broker -> check(client, broker));
             }
             draws.replaceAll((broker, draw) -> draw.late(elapsed(begin)));
         }
@@ -78,7 +78,7 @@ final class DrainRun {
     }
 
     private boolean isDone(Node broker) {
-        Draw draw = draws.get(broker.id());
+        BrokerDrain draw = draws.get(broker.id());
         return draw == null || draw.done();
     }
 
@@ -89,7 +89,7 @@ final class DrainRun {
         }
     }
 
-    private void look(NetworkClient client, Node broker) {
+    private void check(NetworkClient client, Node broker) {
         AuthenticationException refused = client.authenticationException(broker);
         if (isDone(broker)) {
             return;
@@ -97,7 +97,7 @@ final class DrainRun {
         if (refused != null) {
             update(broker.id(), draw -> draw.unauthenticated(refused));
         } else if (client.connectionFailed(broker)) {
-            update(broker.id(), Draw::unreachable);
+            update(broker.id(), BrokerDrain::unreachable);
         }
     }
 
@@ -124,7 +124,7 @@ final class DrainRun {
                 notBefore.put(broker, Time.SYSTEM.milliseconds() + AGAIN_MS);
             }
         } else {
-            update(broker, Draw::unreachable);
+            update(broker, BrokerDrain::unreachable);
         }
     }
 
@@ -132,7 +132,7 @@ final class DrainRun {
         return String.valueOf(problem == null ? null : problem.getMessage());
     }
 
-    private void update(int broker, UnaryOperator<Draw> change) {
+    private void update(int broker, UnaryOperator<BrokerDrain> change) {
         // What was under way when it ended changes nothing any more.
         draws.computeIfPresent(broker, (id, draw) -> draw.done() ? draw : change.apply(draw));
     }

@@ -67,7 +67,7 @@ public final class ProducerIdDrain implements AutoCloseable {
         return report;
     }
 
-    private static DrainReport report(Map<Integer, Draw> draws) {
+    private static DrainReport report(Map<Integer, BrokerDrain> draws) {
         Map<Integer, Undrained> undrained = new HashMap<>();
         draws.forEach((broker, draw) -> {
             Undrained why = draw.undrained();

@@ -24,7 +24,7 @@ final class RepeatedCalls {
     private static final int AT_ONCE = 64;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     /** Attempts to take a fence that another mirror still holds: it may be about to let go. */
-    private static final int LOOKS = 6;
+    private static final int CHECKS = 6;
 
     private final BridgeClient bridge;
     private final Backoff backoff;
@@ -90,7 +90,7 @@ final class RepeatedCalls {
                 || refusal.code() == ErrorCode.NOT_CONTROLLER
                 || (refusal.code() == ErrorCode.NOT_MONOTONIC
                         && request instanceof Request.AdvanceFence
-                        && number < LOOKS);
+                        && number < CHECKS);
     }
 
     private static Throwable explained(Request request, Throwable problem) {

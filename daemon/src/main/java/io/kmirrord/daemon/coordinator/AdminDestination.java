@@ -42,7 +42,7 @@ import org.apache.kafka.common.errors.ElectionNotNeededException;
  * The destination by Kafka's Admin client and the drain, which belong to the caller. Thread-safe; futures complete on a thread of
  * theirs.
  */
-public record AdminDestination(Admin admin, ProducerIdDrain drain) implements Destination {
+public record AdminDestination(Admin admin, ProducerIdDrain drain) implements DestinationAccess {
     /** A partition without a leader is not waited for any longer. */
     private static final int OFFSETS_MS = 10_000;
 
@@ -79,26 +79,26 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain) implements De
         }
         return Topics.describeEach(admin, names, new DescribeTopicsOptions()).thenApply(answer -> {
             Map<String, Topic> topics = new HashMap<>();
-            answer.found().forEach((name, told) -> topics.put(name, topic(told)));
+            answer.found().forEach((name, reported) -> topics.put(name, topic(reported)));
             Map<String, String> unreadable = new HashMap<>();
             answer.failed().forEach((name, problem) -> unreadable.put(name, Problems.text(problem)));
             return new Described(topics, unreadable);
         });
     }
 
-    private static Topic topic(TopicDescription told) {
+    private static Topic topic(TopicDescription reported) {
         List<Partition> partitions =
-                told.partitions().stream().map(AdminDestination::partition).toList();
-        return new Topic(told.name(), Topics.id(told.topicId()), partitions);
+                reported.partitions().stream().map(AdminDestination::partition).toList();
+        return new Topic(reported.name(), Topics.id(reported.topicId()), partitions);
     }
 
-    private static Partition partition(TopicPartitionInfo told) {
-        Node leader = told.leader();
+    private static Partition partition(TopicPartitionInfo reported) {
+        Node leader = reported.leader();
         return new Partition(
-                told.partition(),
+                reported.partition(),
                 leader == null ? -1 : leader.id(),
-                told.replicas().stream().map(Node::id).toList(),
-                told.isr().stream().map(Node::id).toList());
+                reported.replicas().stream().map(Node::id).toList(),
+                reported.isr().stream().map(Node::id).toList());
     }
 
     @Override
@@ -147,9 +147,9 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain) implements De
 
     private CompletableFuture<Map<TopicPartition, ListOffsetsResultInfo>> offsets(
             Set<TopicPartition> partitions, OffsetSpec spec) {
-        Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
-        partitions.forEach(partition -> asked.put(partition, spec));
-        ListOffsetsResult answers = admin.listOffsets(asked, new ListOffsetsOptions().timeoutMs(OFFSETS_MS));
+        Map<TopicPartition, OffsetSpec> requested = new HashMap<>();
+        partitions.forEach(partition -> requested.put(partition, spec));
+        ListOffsetsResult answers = admin.listOffsets(requested, new ListOffsetsOptions().timeoutMs(OFFSETS_MS));
         Map<TopicPartition, ListOffsetsResultInfo> found = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(partitions.stream()
                         .map(partition -> Answers.future(answers.partitionResult(partition))

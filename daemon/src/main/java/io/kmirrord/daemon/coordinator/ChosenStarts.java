@@ -68,7 +68,7 @@ final class ChosenStarts {
         if (!compacted.isEmpty()) {
             throw new RefusedException(
                     Refusal.Code.COPIED_WHOLE,
-                    Listing.of(compacted)
+                    NameList.of(compacted)
                             + ": compacted topics are copied whole, as an old record may be the only one of"
                             + " its key; start them without --from, and give --exclude for them here");
         }

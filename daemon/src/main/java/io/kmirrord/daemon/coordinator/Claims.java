@@ -24,7 +24,7 @@ import java.util.TreeSet;
 final class Claims {
     private final MirrorCalls calls;
     private final Runnable written;
-    private final CreationRetries creations = new CreationRetries();
+    private final CreationRetries retries = new CreationRetries();
 
     /** @param written runs after each write of topics */
     Claims(MirrorCalls calls, Runnable written) {
@@ -41,8 +41,8 @@ final class Claims {
      */
     record Result(Map<String, Refusal> lost, Set<String> created, Map<String, String> failed) {}
 
-    CreationRetries creations() {
-        return creations;
+    CreationRetries retries() {
+        return retries;
     }
 
     /**
@@ -51,10 +51,10 @@ final class Claims {
      * @param lost topics that another mirror has, with the reports about them
      * @param withdrawn desired states that are removed, so that the topics can be found again; none of a topic that is stopped by now
      */
-    record Look(Map<String, Refusal> lost, List<RecordKey.MirrorTopic> withdrawn) {}
+    record Check(Map<String, Refusal> lost, List<RecordKey.MirrorTopic> withdrawn) {}
 
     /** Reads a view, on its thread. */
-    static Look look(StateView view, String mirror, Map<String, CreateTopic> requests) {
+    static Check check(StateView view, String mirror, Map<String, CreateTopic> requests) {
         Map<String, String> elsewhere = MirrorFacts.elsewhere(view, mirror);
         Map<String, Refusal> lost = new TreeMap<>();
         List<RecordKey.MirrorTopic> withdrawn = new ArrayList<>();
@@ -75,7 +75,7 @@ final class Claims {
                         .forEach(withdrawn::add);
             }
         });
-        return new Look(lost, withdrawn);
+        return new Check(lost, withdrawn);
     }
 
     private static Refusal alsoClaimed(String topic, String why) {
@@ -95,19 +95,19 @@ final class Claims {
             written.run();
             return new Result(Map.of(), Set.of(), Map.of());
         }
-        Look look = calls.state().read(view -> look(view, calls.mirror(), requests));
+        Check check = calls.state().read(view -> check(view, calls.mirror(), requests));
         Map<String, CreateTopic> won = new TreeMap<>(requests);
-        won.keySet().removeAll(look.lost().keySet());
+        won.keySet().removeAll(check.lost().keySet());
         List<StateRecord> all = new ArrayList<>();
-        look.withdrawn().forEach(key -> all.add(new StateRecord(key, null)));
+        check.withdrawn().forEach(key -> all.add(new StateRecord(key, null)));
         won.values().forEach(request -> all.add(TopicWrites.taken(request, calls.nowMs())));
         calls.state().write(all);
         written.run();
         Map<String, String> failed = TopicCreation.create(calls.parts().controller(), won.values());
         Set<String> created = new TreeSet<>(won.keySet());
         created.removeAll(failed.keySet());
-        created.forEach(creations::created);
-        failed.forEach((topic, why) -> creations.failed(topic, why, calls.nowMs()));
-        return new Result(look.lost(), created, failed);
+        created.forEach(retries::created);
+        failed.forEach((topic, why) -> retries.failed(topic, why, calls.nowMs()));
+        return new Result(check.lost(), created, failed);
     }
 }

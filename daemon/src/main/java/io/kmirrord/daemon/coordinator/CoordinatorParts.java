@@ -40,7 +40,7 @@ public record CoordinatorParts(
         StateWriter probes,
         ControllerCalls controller,
         SourceAccess source,
-        Destination destination,
+        DestinationAccess destination,
         ClusterGroups groups,
         ClusterGroups shares,
         ClusterConfigs configs,

@@ -63,7 +63,7 @@ final class DiscoveryJob {
 
     /** Looks; returns the time until the next look, which is soon while something is left that may be possible soon. */
     Duration run() {
-        look();
+        discover();
         return next();
     }
 
@@ -73,7 +73,7 @@ final class DiscoveryJob {
     }
 
     /** Looks, and carries out what it finds. */
-    Found look() {
+    Found discover() {
         notes.begin();
         MirrorFacts facts = calls.facts()
                 .orElseThrow(() -> new NoAnswerException("mirror '" + calls.mirror() + "' does not exist"));
@@ -85,7 +85,7 @@ final class DiscoveryJob {
                 notes.whole(e.refusal());
             }
         }
-        claims.creations().problems().forEach((topic, why) -> {
+        claims.retries().problems().forEach((topic, why) -> {
             if (facts.own().containsKey(topic)) {
                 notes.topic(topic, new Refusal(Refusal.Code.NOT_CREATED, why));
             }
@@ -138,7 +138,7 @@ final class DiscoveryJob {
         return source;
     }
 
-    private Destination.Described describe(Set<String> names) {
+    private DestinationAccess.Described describe(Set<String> names) {
         try {
             return await(() -> calls.parts().destination().describe(names));
         } catch (NoAnswerException e) {

@@ -44,8 +44,8 @@ record DiscoveryPlan(
             MirrorSettings settings,
             StartScope scope,
             SourceTopics source,
-            Destination.Described described) {
-        Map<String, Destination.Topic> destination = described.topics();
+            DestinationAccess.Described described) {
+        Map<String, DestinationAccess.Topic> destination = described.topics();
         List<SourceTopic> start = new ArrayList<>();
         List<SourceTopic> create = new ArrayList<>();
         Map<String, Integer> grow = new TreeMap<>();
@@ -54,7 +54,7 @@ record DiscoveryPlan(
         Set<String> unreadable = Set.copyOf(refused.keySet());
         facts.own().forEach((name, own) -> {
             SourceTopic topic = source.topics().get(name);
-            Destination.Topic there = destination.get(name);
+            DestinationAccess.Topic there = destination.get(name);
             if (own.desired().state() == Desired.STOPPED || unreadable.contains(name)) {
                 return;
             }
@@ -91,7 +91,7 @@ record DiscoveryPlan(
                 if (facts.own().containsKey(topic.name()) || unreadable.contains(topic.name())) {
                     continue;
                 }
-                Destination.Topic there = destination.get(topic.name());
+                DestinationAccess.Topic there = destination.get(topic.name());
                 Refusal refusal = TopicCheck.of(topic, facts.elsewhere().get(topic.name()), there);
                 if (refusal != null) {
                     refused.put(topic.name(), refusal);
@@ -127,7 +127,7 @@ record DiscoveryPlan(
             MirrorSettings settings,
             SourceTopics source,
             DesiredTopic own,
-            Destination.@Nullable Topic there) {
+            DestinationAccess.@Nullable Topic there) {
         return settings.onSourceDelete() == MirrorSettings.OnSourceDelete.STOP
                 && own.desired().state() == Desired.MIRRORING
                 && !source.unavailable().containsKey(own.topic())

@@ -35,7 +35,7 @@ record DiscoveryWrites(
     DiscoveryJob.Found run() {
         List<String> stopped = stop();
         List<SourceTopic> create = plan.create().stream()
-                .filter(topic -> claims.creations().mayAsk(topic.name(), calls.nowMs()))
+                .filter(topic -> claims.retries().mayAsk(topic.name(), calls.nowMs()))
                 .toList();
         if (plan.start().isEmpty() && create.isEmpty() && plan.grow().isEmpty()) {
             return new DiscoveryJob.Found(List.of(), List.of(), stopped, List.of());
@@ -83,12 +83,12 @@ record DiscoveryWrites(
 
     /** Adds partitions; returns the topics where that worked, in order. */
     private List<String> grow() {
-        Map<String, CompletableFuture<Void>> asked = new TreeMap<>();
+        Map<String, CompletableFuture<Void>> requested = new TreeMap<>();
         plan.grow()
                 .forEach((topic, partitions) ->
-                        asked.put(topic, calls.parts().destination().createPartitions(topic, partitions)));
+                        requested.put(topic, calls.parts().destination().createPartitions(topic, partitions)));
         List<String> grown = new ArrayList<>();
-        asked.forEach((topic, answer) -> {
+        requested.forEach((topic, answer) -> {
             Integer partitions = plan.grow().get(topic);
             try {
                 await(() -> answer);
@@ -123,13 +123,13 @@ record DiscoveryWrites(
                 List.of(), List.of(), generation, false, false, 0, RecordValue.StartRequest.EARLIEST, now);
         List<StateRecord> records = new ArrayList<>();
         List<String> started = new ArrayList<>();
-        Map<String, CreateTopic> creations = new HashMap<>();
+        Map<String, CreateTopic> retries = new HashMap<>();
         for (SourceTopic topic : plan.start()) {
             Map<String, String> own = configs.configs().get(topic.name());
             if (own != null) {
                 records.add(TopicWrites.desired(
                         calls.mirror(), topic, "discovery-" + generation, found, LocalRecords.NONE, Map.of(), now));
-                creations.put(topic.name(), TopicWrites.creation(calls.mirror(), topic, generation, settings, own));
+                retries.put(topic.name(), TopicWrites.creation(calls.mirror(), topic, generation, settings, own));
                 started.add(topic.name());
             }
         }
@@ -137,7 +137,7 @@ record DiscoveryWrites(
             Map<String, String> own = configs.configs().get(topic.name());
             DesiredTopic watched = facts.own().get(topic.name());
             if (own != null && watched != null) {
-                creations.put(
+                retries.put(
                         topic.name(),
                         TopicWrites.creation(
                                 calls.mirror(), topic, watched.desired().generation(), settings, own));
@@ -145,18 +145,18 @@ record DiscoveryWrites(
         }
         if (calls.facts().filter(DiscoveryPlan::mirrors).isEmpty()) {
             // A stop came meanwhile, which a new topic would undo: one that is mirrored is enough to go on with others.
-            creations.keySet().removeAll(started);
+            retries.keySet().removeAll(started);
             records.clear();
             started.clear();
         }
-        return creations.isEmpty() ? List.of() : write(records, creations, started);
+        return retries.isEmpty() ? List.of() : write(records, retries, started);
     }
 
-    private List<String> write(List<StateRecord> records, Map<String, CreateTopic> creations, List<String> started) {
+    private List<String> write(List<StateRecord> records, Map<String, CreateTopic> retries, List<String> started) {
         Claims.Result result;
         started.forEach(topic -> LOG.info("mirror {}: {} is new at the source and is claimed", calls.mirror(), topic));
         try {
-            result = claims.write(records, creations);
+            result = claims.write(records, retries);
         } catch (NoAnswerException e) {
             notWritten(e);
             return List.of();

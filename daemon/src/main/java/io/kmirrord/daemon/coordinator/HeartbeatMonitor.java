@@ -38,7 +38,7 @@ final class HeartbeatMonitor {
     private final int self;
     private final Map<Integer, Seen> seen = new HashMap<>();
     /** Time of the last question about a node. */
-    private final Map<Integer, Long> asked = new HashMap<>();
+    private final Map<Integer, Long> requested = new HashMap<>();
     /** Probes that were read since the last heartbeat of a node. */
     private final Map<Integer, Integer> probes = new HashMap<>();
 
@@ -57,15 +57,15 @@ final class HeartbeatMonitor {
 
     /** Takes note that a probe of a partition of the state topic was read, and with it all that was written there before. */
     void probed(int partition) {
-        asked.keySet().stream()
+        requested.keySet().stream()
                 .filter(node -> partition(node) == partition)
                 .forEach(node -> probes.merge(node, 1, Integer::sum));
     }
 
     /** Returns the partitions of the state topic to probe: those where heartbeats are late. */
     Set<Integer> doubted(long nowNs) {
-        asked.values().removeIf(atNs -> ms(atNs, nowNs) > WATCHED_MS);
-        return asked.keySet().stream()
+        requested.values().removeIf(atNs -> ms(atNs, nowNs) > WATCHED_MS);
+        return requested.keySet().stream()
                 .filter(node -> isLate(seen.get(node), nowNs))
                 .map(HeartbeatMonitor::partition)
                 .collect(Collectors.toSet());
@@ -83,7 +83,7 @@ final class HeartbeatMonitor {
         Seen last = seen.get(nodeId);
         long ms = last == null ? -1 : ms(last.atNs(), nowNs);
         if (nodeId != self) {
-            asked.put(nodeId, nowNs);
+            requested.put(nodeId, nowNs);
         }
         if (last != null && last.grew() && (ms <= FRESH_MS || nodeId == self)) {
             return new NodeHealth(last.linked() ? NodeHealth.Kind.LIVE : NodeHealth.Kind.NOT_LINKED, ms);

@@ -31,7 +31,7 @@ public final class HeartbeatWriter {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatWriter.class);
 
     public static final Duration INTERVAL = Duration.ofSeconds(5);
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
     private final EventQueue queue;
     private final BridgeClient bridge;
@@ -103,7 +103,7 @@ public final class HeartbeatWriter {
     /** Counts on from the last run: the clock may have been set back since. */
     private void begin(long last) {
         beat = Math.max(last, nowMs.getAsLong());
-        look();
+        check();
     }
 
     /**
@@ -122,7 +122,7 @@ public final class HeartbeatWriter {
         }
     }
 
-    private void look() {
+    private void check() {
         boolean now = isLinked(bridge.hello());
         long time = nowMs.getAsLong();
         // Also when the wall clock was set back.
@@ -131,7 +131,7 @@ public final class HeartbeatWriter {
         if (!writing && (due || now != linked)) {
             write(now, time);
         }
-        queue.schedule(this::look, LOOK);
+        queue.schedule(this::check, CHECK_EVERY);
     }
 
     /** The future is complete while there is a connection. */

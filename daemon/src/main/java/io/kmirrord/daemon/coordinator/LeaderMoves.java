@@ -23,7 +23,7 @@ final class LeaderMoves {
      * Returns the node that should lead a partition: the first in-sync replica in the order of preference beside which a
      * daemon is alive. Pure.
      */
-    static OptionalInt successor(Destination.Partition partition, IntPredicate live) {
+    static OptionalInt successor(DestinationAccess.Partition partition, IntPredicate live) {
         return partition.replicas().stream()
                 .mapToInt(Integer::intValue)
                 .filter(node -> node != partition.leader() && partition.inSync().contains(node) && live.test(node))
@@ -31,7 +31,7 @@ final class LeaderMoves {
     }
 
     /** Returns the replicas with one of them first. Pure. */
-    static List<Integer> order(Destination.Partition partition, int first) {
+    static List<Integer> order(DestinationAccess.Partition partition, int first) {
         List<Integer> order = new ArrayList<>(partition.replicas());
         order.remove(Integer.valueOf(first));
         order.add(0, first);
@@ -39,7 +39,7 @@ final class LeaderMoves {
     }
 
     /** A partition that may be moved, and where it is now. */
-    record Candidate(TopicPartition name, Destination.Partition partition) {}
+    record Candidate(TopicPartition name, DestinationAccess.Partition partition) {}
 
     /** Returns the new orders of replicas, and remembers that they were tried. */
     Map<TopicPartition, List<Integer>> next(List<Candidate> candidates, IntPredicate live, long nowNs) {

@@ -38,7 +38,7 @@ record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails) {
      * @param from first offset that the source does not have
      * @param log figures of the whole log
      */
-    record Tail(TopicPartition partition, long from, long end, Destination.LogFigures log) {
+    record Tail(TopicPartition partition, long from, long end, DestinationAccess.LogFigures log) {
 
         /** Offsets that were written; never falls, whatever retention removed of them since. */
         long written() {

@@ -37,10 +37,10 @@ final class LocalSurvey {
     private final Map<TopicPartition, Integer> leaders = new HashMap<>();
 
     /** @param there topics of the destination, by name */
-    LocalSurvey(MirrorCalls calls, Collection<SourceTopic> start, Map<String, Destination.Topic> there) {
+    LocalSurvey(MirrorCalls calls, Collection<SourceTopic> start, Map<String, DestinationAccess.Topic> there) {
         this.calls = calls;
         for (SourceTopic topic : start) {
-            Destination.Topic here = there.get(topic.name());
+            DestinationAccess.Topic here = there.get(topic.name());
             if (here != null) {
                 here.partitions().forEach(partition -> {
                     TopicPartition name = new TopicPartition(topic.name(), partition.number());
@@ -107,19 +107,19 @@ final class LocalSurvey {
 
     /** The source is asked only of partitions that something was written to: it may have mirrored that from here. */
     private LocalRecords survey(Known known) {
-        Map<TopicPartition, CompletableFuture<SourcePosition>> asked = new HashMap<>();
+        Map<TopicPartition, CompletableFuture<SourcePosition>> requested = new HashMap<>();
         Map<TopicPartition, Integer> led = new TreeMap<>(PartitionMaps.BY_NAME);
         ids.forEach((partition, id) -> {
             if (known.isWritten(partition)) {
                 led.put(partition, leaders.getOrDefault(partition, -1));
-                asked.put(partition, calls.parts().source().position(id, partition.topic()));
+                requested.put(partition, calls.parts().source().position(id, partition.topic()));
             }
         });
-        Map<TopicPartition, Destination.LogFigures> logs = led.isEmpty()
+        Map<TopicPartition, DestinationAccess.LogFigures> logs = led.isEmpty()
                 ? Map.of()
                 : await(() -> calls.parts().destination().figures(led));
         Map<TopicPartition, SourcePosition> positions = new HashMap<>();
-        asked.forEach((partition, answer) -> {
+        requested.forEach((partition, answer) -> {
             try {
                 positions.put(partition, await(() -> answer));
             } catch (NoAnswerException e) {
@@ -132,13 +132,13 @@ final class LocalSurvey {
     private LocalRecords records(
             Known known,
             Map<TopicPartition, SourcePosition> positions,
-            Map<TopicPartition, Destination.LogFigures> logs) {
+            Map<TopicPartition, DestinationAccess.LogFigures> logs) {
         List<LocalRecords.Tail> tails = new ArrayList<>();
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (TopicPartition partition : ids.keySet()) {
             Long end = known.ends().get(partition);
             SourcePosition position = positions.get(partition);
-            Destination.LogFigures log = logs.get(partition);
+            DestinationAccess.LogFigures log = logs.get(partition);
             if (!known.isOpen(partition)) {
                 continue;
             }

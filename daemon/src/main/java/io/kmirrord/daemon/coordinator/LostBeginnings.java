@@ -24,7 +24,7 @@ import org.apache.kafka.common.TopicPartition;
  * Compares where logs begin at the source and here, and finds copies that lost their beginning: records that the source has
  * and that retention here would have kept. A broker that drops segments after a crash says nothing of it. Thread-safe; blocks.
  */
-record LostBeginnings(MirrorCalls calls) implements SourceCheck.Work<Map<TopicPartition, Long>> {
+record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Map<TopicPartition, Long>> {
     /** Of reports. */
     static final String SUBJECT = "logs";
 

@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Calls that the jobs of a mirror have in common. They wait for their answer, and fail as {@link Calls} says. Thread-safe.
  *
- * @param beats confined to the queue
+ * @param heartbeats confined to the queue
  */
-record MirrorCalls(CoordinatorParts parts, MirrorState state, MirrorSource source, HeartbeatMonitor beats) {
+record MirrorCalls(CoordinatorParts parts, MirrorState state, SourceCalls source, HeartbeatMonitor heartbeats) {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorCalls.class);
 
     String mirror() {
@@ -55,15 +55,15 @@ record MirrorCalls(CoordinatorParts parts, MirrorState state, MirrorSource sourc
     }
 
     /** Asks for the nodes of the destination, and for what is wrong with the storage bridges of its controllers. */
-    Destination.Nodes nodes() {
-        Destination.Nodes nodes = await(parts.destination()::nodes);
+    DestinationAccess.Nodes nodes() {
+        DestinationAccess.Nodes nodes = await(parts.destination()::nodes);
         Map<Integer, String> unguarded = await(() -> parts.controller().check(nodes.controllers()));
-        return new Destination.Nodes(nodes.addresses(), nodes.controllers(), unguarded);
+        return new DestinationAccess.Nodes(nodes.addresses(), nodes.controllers(), unguarded);
     }
 
-    NodeCheck check(Destination.Nodes nodes) {
+    NodeCheck check(DestinationAccess.Nodes nodes) {
         long now = parts.nanos().getAsLong();
         return await(() -> CompletableFuture.supplyAsync(
-                () -> NodeCheck.of(nodes, node -> beats.of(node, now)), parts.queue()::post));
+                () -> NodeCheck.of(nodes, node -> heartbeats.of(node, now)), parts.queue()::post));
     }
 }

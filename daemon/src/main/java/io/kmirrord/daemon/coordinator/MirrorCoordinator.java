@@ -33,7 +33,7 @@ public final class MirrorCoordinator implements AutoCloseable {
     private static final Duration CLEAR_AWAY = Duration.ofSeconds(10);
 
     private final CoordinatorParts parts;
-    private final HeartbeatMonitor beats;
+    private final HeartbeatMonitor heartbeats;
     private final HeartbeatProbes probes;
     private final Watchdog watchdog;
     private final OldRequests oldRequests = new OldRequests();
@@ -45,9 +45,9 @@ public final class MirrorCoordinator implements AutoCloseable {
 
     public MirrorCoordinator(CoordinatorParts parts) {
         this.parts = parts;
-        this.beats = new HeartbeatMonitor(parts.nodeId());
+        this.heartbeats = new HeartbeatMonitor(parts.nodeId());
         this.probes = new HeartbeatProbes(parts.queue(), parts.probes());
-        this.watchdog = new Watchdog(parts, beats);
+        this.watchdog = new Watchdog(parts, heartbeats);
     }
 
     /** Follows the state topic and begins to watch. To be called once, on any thread. */
@@ -114,44 +114,44 @@ public final class MirrorCoordinator implements AutoCloseable {
         if (!requests.isEmpty()) {
             parts.queue().post(() -> requests.forEach(request -> oldRequests.take(request, nowNs)));
         }
-        Map<Integer, RecordValue.Heartbeat> arrived = new HashMap<>();
+        Map<Integer, RecordValue.Heartbeat> received = new HashMap<>();
         List<Integer> probed = new ArrayList<>();
-        Set<String> asked = new HashSet<>();
+        Set<String> starting = new HashSet<>();
         Set<String> requested = new HashSet<>();
         boolean first = records.isEmpty();
         boolean definitions = first || records.stream().anyMatch(record -> record.key() instanceof RecordKey.Mirror);
         for (StateRecord record : records) {
             HeartbeatProbes.partition(record).ifPresent(probed::add);
             if (record.key() instanceof RecordKey.Heartbeat key
-                    && record.value() instanceof RecordValue.Heartbeat beat) {
-                arrived.put(key.nodeId(), beat);
+                    && record.value() instanceof RecordValue.Heartbeat heartbeat) {
+                received.put(key.nodeId(), heartbeat);
             } else if (record.key() instanceof RecordKey.Request key
                     && record.value() instanceof RecordValue.TopicStart) {
-                asked.add(key.mirror());
+                starting.add(key.mirror());
             } else if (record.key() instanceof RecordKey.Request key
                     && record.value() instanceof RecordValue.CoordinatorRequest) {
                 requested.add(key.mirror());
             }
         }
         if (first) {
-            arrived.putAll(view.heartbeats());
+            received.putAll(view.heartbeats());
         }
         List<String> names = definitions ? view.mirrors() : List.of();
-        if (definitions || !arrived.isEmpty() || !probed.isEmpty() || !asked.isEmpty() || !requested.isEmpty()) {
+        if (definitions || !received.isEmpty() || !probed.isEmpty() || !starting.isEmpty() || !requested.isEmpty()) {
             parts.queue().post(() -> {
-                probed.forEach(beats::probed);
-                arrived.forEach((node, beat) -> beats.take(node, beat, nowNs));
+                probed.forEach(heartbeats::probed);
+                received.forEach((node, heartbeat) -> heartbeats.take(node, heartbeat, nowNs));
                 if (definitions) {
                     mirrors = Set.copyOf(names);
                     settle();
                 }
-                asked.forEach(mirror -> told(mirror, MirrorLease::starts));
-                requested.forEach(mirror -> told(mirror, MirrorLease::requests));
+                starting.forEach(mirror -> withLease(mirror, MirrorLease::starts));
+                requested.forEach(mirror -> withLease(mirror, MirrorLease::requests));
             });
         }
     }
 
-    private void told(String mirror, Consumer<MirrorLease> what) {
+    private void withLease(String mirror, Consumer<MirrorLease> what) {
         MirrorLease lease = leases.get(mirror);
         if (lease != null) {
             what.accept(lease);
@@ -177,15 +177,15 @@ public final class MirrorCoordinator implements AutoCloseable {
         for (String mirror : mine) {
             if (!leases.containsKey(mirror)) {
                 LOG.info("mirror {}: this daemon is the coordinator", mirror);
-                leases.put(mirror, new MirrorLease(parts, mirror, beats));
+                leases.put(mirror, new MirrorLease(parts, mirror, heartbeats));
             }
         }
     }
 
     private void watch() {
         if (healthy) {
-            watchdog.look(Set.copyOf(leases.keySet()), this::report);
-            probes.write(beats.doubted(parts.nanos().getAsLong()));
+            watchdog.check(Set.copyOf(leases.keySet()), this::report);
+            probes.write(heartbeats.doubted(parts.nanos().getAsLong()));
         }
         parts.queue().schedule(this::watch, watchdog.pause());
     }

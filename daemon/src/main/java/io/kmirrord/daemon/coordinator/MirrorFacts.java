@@ -77,8 +77,8 @@ record MirrorFacts(
             }
             Map<RecordKey.Request, RecordValue.TopicStart> starts = new HashMap<>();
             view.openRequests(mirror, nowMs).forEach((key, request) -> {
-                if (request instanceof RecordValue.TopicStart asked) {
-                    starts.put(key, asked);
+                if (request instanceof RecordValue.TopicStart requested) {
+                    starts.put(key, requested);
                 }
             });
             return new MirrorFacts(

@@ -46,10 +46,10 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     /** Confined to the thread of questions. */
     private final Set<RecordKey.Request> served = new HashSet<>();
 
-    MirrorLease(CoordinatorParts parts, String mirror, HeartbeatMonitor beats) {
+    MirrorLease(CoordinatorParts parts, String mirror, HeartbeatMonitor heartbeats) {
         MirrorState state = new MirrorState(parts.topic(), parts.writer(), mirror, parts.nodeId(), parts.nowMs());
-        MirrorSource source = new MirrorSource(parts.source(), state);
-        calls = new MirrorCalls(parts, state, source, beats);
+        SourceCalls source = new SourceCalls(parts.source(), state);
+        calls = new MirrorCalls(parts, state, source, heartbeats);
         topics = new TaskThread("kmirrord-topics-" + mirror, "mirror " + mirror);
         syncs = new TaskThread("kmirrord-sync-" + mirror, "mirror " + mirror);
         questions = new TaskThread("kmirrord-questions-" + mirror, "mirror " + mirror);
@@ -94,9 +94,9 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         topics.soon(starts);
         topics.after(FIRST, discover);
         topics.after(FIRST, lineage);
-        for (SourceCheck<?> check : List.of(
-                new SourceCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls)),
-                new SourceCheck<>(calls, SourceWrites.SUBJECT, new SourceWrites(calls)))) {
+        for (PeriodicCheck<?> check : List.of(
+                new PeriodicCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls)),
+                new PeriodicCheck<>(calls, SourceWrites.SUBJECT, new SourceWrites(calls)))) {
             topics.after(FIRST, regular("check of " + check.subject(), check::run));
         }
         rounds.forEach((subject, sync) -> syncs.after(FIRST, regular("sync of " + subject, sync::next)));
@@ -144,8 +144,8 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private @Nullable Duration serve() {
         long now = calls.nowMs();
         calls.state().readOwn(view -> view.openRequests(calls.mirror(), now)).forEach((key, request) -> {
-            if (request instanceof RecordValue.CoordinatorRequest asked && served.add(key)) {
-                asked.serve(key, this);
+            if (request instanceof RecordValue.CoordinatorRequest requested && served.add(key)) {
+                requested.serve(key, this);
             }
         });
         return null;
@@ -159,7 +159,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
 
     @Override
     public void serve(RecordKey.Request key, RecordValue.SyncRequest request) {
-        SyncAnswer answer = new SyncAnswer(calls, key);
+        SyncNowJob answer = new SyncNowJob(calls, key);
         topics.soon(request("discovery of topics", once(() -> {
             answer.discover(discovery);
             topics.after(discovery.next(), discover);
@@ -169,7 +169,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
 
     @Override
     public void serve(RecordKey.Request key, RecordValue.DiffRequest request) {
-        questions.soon(request("comparison", once(new Comparison(calls, groups, acls, key, request)::run)));
+        questions.soon(request("comparison", once(new DiffJob(calls, groups, acls, key, request)::run)));
     }
 
     private static Supplier<@Nullable Duration> once(Runnable work) {

@@ -22,7 +22,7 @@ sealed interface NodeCheck {
 
     record Missing(Refusal refusal) implements NodeCheck {}
 
-    static NodeCheck of(Destination.Nodes nodes, IntFunction<NodeHealth> health) {
+    static NodeCheck of(DestinationAccess.Nodes nodes, IntFunction<NodeHealth> health) {
         if (nodes.all().contains(RESERVED)) {
             return new Missing(new Refusal(
                     Refusal.Code.RESERVED_NODE_ID,

@@ -17,10 +17,10 @@ final class OwnerCheck {
      * @param health of the daemon beside a node
      */
     static List<Unowned> of(
-            WatchFacts facts, Map<String, Destination.Topic> destination, IntFunction<NodeHealth> health) {
+            WatchFacts facts, Map<String, DestinationAccess.Topic> destination, IntFunction<NodeHealth> health) {
         List<Unowned> found = new ArrayList<>();
         for (WatchFacts.WatchedTopic watched : facts.watched()) {
-            Destination.Topic topic = destination.get(watched.topic());
+            DestinationAccess.Topic topic = destination.get(watched.topic());
             if (topic == null || !topic.id().equals(watched.topicId())) {
                 if (!watched.stop() && !facts.lived(watched)) {
                     found.add(new Unowned(
@@ -32,7 +32,7 @@ final class OwnerCheck {
                 }
                 continue;
             }
-            for (Destination.Partition partition : topic.partitions()) {
+            for (DestinationAccess.Partition partition : topic.partitions()) {
                 Unowned one = check(facts, watched, topic, partition, health);
                 if (one != null) {
                     found.add(one);
@@ -45,8 +45,8 @@ final class OwnerCheck {
     private static @Nullable Unowned check(
             WatchFacts facts,
             WatchFacts.WatchedTopic watched,
-            Destination.Topic topic,
-            Destination.Partition partition,
+            DestinationAccess.Topic topic,
+            DestinationAccess.Partition partition,
             IntFunction<NodeHealth> health) {
         PartitionId id = new PartitionId(watched.mirror(), topic.id(), partition.number());
         if (facts.isStopped(watched, id)) {
@@ -88,7 +88,7 @@ final class OwnerCheck {
     }
 
     private static Unowned found(
-            WatchFacts.WatchedTopic watched, Destination.Partition partition, Unowned.Reason reason, String text) {
+            WatchFacts.WatchedTopic watched, DestinationAccess.Partition partition, Unowned.Reason reason, String text) {
         return new Unowned(watched.mirror(), watched.topic(), partition.number(), reason, text);
     }
 }

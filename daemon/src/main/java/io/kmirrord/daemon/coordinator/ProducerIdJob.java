@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * @param nodes of the destination
  * @param expiresMs of the start request
  */
-record ProducerIdJob(MirrorCalls calls, Destination.Nodes nodes, long expiresMs) {
+record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expiresMs) {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerIdJob.class);
     /** For the answer of the controller, an election included. */
     private static final Duration ANSWER = Duration.ofSeconds(15);

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Promotion {
     /** Between two questions for the source's ends. */
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration CHECK_AGAIN = Duration.ofSeconds(1);
     /** Left of the request's time, to tell what came of it. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
     /** A producer that wrote within it, by the source's clock, is named. */
@@ -60,18 +60,18 @@ final class Promotion {
     /** Looks once; returns the time until the next look, null once the request is answered. */
     @Nullable
     Duration run() {
-        RecordValue.Outcome outcome = calls.nowMs() + LOOK_AGAIN.plus(MARGIN).toMillis() >= request.expiresMs()
+        RecordValue.Outcome outcome = calls.nowMs() + CHECK_AGAIN.plus(MARGIN).toMillis() >= request.expiresMs()
                 ? PromotionReport.late(waiting, calls.mirror())
-                : look();
+                : check();
         if (outcome == null) {
-            return LOOK_AGAIN;
+            return CHECK_AGAIN;
         }
         calls.answer(key, outcome);
         return null;
     }
 
     /** Returns the outcome; null while something is missing, which is noted. */
-    private RecordValue.@Nullable Outcome look() {
+    private RecordValue.@Nullable Outcome check() {
         try {
             PromotionFacts facts = calls.state()
                     .read(view -> PromotionFacts.read(view, calls.mirror(), request.topics()))
@@ -99,7 +99,7 @@ final class Promotion {
 
     /** Returns the partitions of the topics, once all are mirrored. */
     private Set<TopicPartition> partitions(PromotionFacts facts) {
-        Map<String, Destination.Topic> there = await(
+        Map<String, DestinationAccess.Topic> there = await(
                 "the destination cannot be asked for its topics",
                 () -> calls.parts().destination().topics(facts.topics()));
         Set<TopicPartition> partitions = new HashSet<>();

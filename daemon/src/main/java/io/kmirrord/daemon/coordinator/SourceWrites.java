@@ -28,7 +28,7 @@ import org.apache.kafka.common.TopicPartition;
  * Finds topics that were stopped here, as by a failover, and that clients still write at the source. Nothing copies these
  * records. Thread-safe; blocks.
  */
-record SourceWrites(MirrorCalls calls) implements SourceCheck.Work<SourceWrites.Facts> {
+record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<SourceWrites.Facts> {
     /** Of reports. */
     static final String SUBJECT = "writes";
     /** Records this much younger than the stop count: clocks differ. */
@@ -89,9 +89,9 @@ record SourceWrites(MirrorCalls calls) implements SourceCheck.Work<SourceWrites.
             return List.of();
         }
         // Topics that the source has by a mirror are left out, as after a failback: their records come from elsewhere.
-        Map<String, UUID> asked = new HashMap<>(facts.topics());
-        asked.keySet().retainAll(written.keySet());
-        Set<String> mirrored = calls.source().upstream(asked).keySet();
+        Map<String, UUID> requested = new HashMap<>(facts.topics());
+        requested.keySet().retainAll(written.keySet());
+        Set<String> mirrored = calls.source().upstream(requested).keySet();
         return written.entrySet().stream()
                 .filter(entry -> !mirrored.contains(entry.getKey()))
                 .map(entry -> new Skipped("topic", entry.getKey(), "WRITTEN_AT_SOURCE", text(entry.getValue())))
@@ -100,10 +100,10 @@ record SourceWrites(MirrorCalls calls) implements SourceCheck.Work<SourceWrites.
 
     /** Partitions with younger records than the stop, by topic. */
     private static Map<String, Set<Integer>> written(SourceAdmin source, Facts facts) {
-        Map<Long, CompletableFuture<LogStarts>> asked = new HashMap<>();
-        facts.ends().forEach((since, ends) -> asked.put(since, source.groups().logStarts(ends.keySet(), since)));
+        Map<Long, CompletableFuture<LogStarts>> requested = new HashMap<>();
+        facts.ends().forEach((since, ends) -> requested.put(since, source.groups().logStarts(ends.keySet(), since)));
         Map<String, Set<Integer>> written = new TreeMap<>();
-        facts.ends().forEach((since, ends) -> add(written, await(() -> asked.get(since)), ends));
+        facts.ends().forEach((since, ends) -> add(written, await(() -> requested.get(since)), ends));
         return written;
     }
 

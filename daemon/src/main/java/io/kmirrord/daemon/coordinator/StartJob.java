@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StartJob {
     private static final Logger LOG = LoggerFactory.getLogger(StartJob.class);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+    private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
     /** Time that a start needs for its last checks and writes. */
     private static final Duration TO_BEGIN = Duration.ofSeconds(30);
 
@@ -94,7 +94,7 @@ final class StartJob {
         try {
             outcome = serve(key, Objects.requireNonNull(facts.starts().get(key)).start(), facts);
         } catch (NotYetException e) {
-            return LOOK_AGAIN;
+            return CHECK_AGAIN;
         } catch (RefusedException e) {
             LOG.warn("mirror {}: start refused: {}", calls.mirror(), e.getMessage());
             Map<String, String> details = new HashMap<>(e.details());
@@ -112,11 +112,11 @@ final class StartJob {
 
     private RecordValue.Outcome serve(RecordKey.Request key, RecordValue.StartRequest request, MirrorFacts facts) {
         Start start = parse(key, request, facts);
-        Destination.Nodes nodes = start.begun() || start.isPreview() ? null : checkNodes(request);
+        DestinationAccess.Nodes nodes = start.begun() || start.isPreview() ? null : checkNodes(request);
         SourceTopics source = askSource(start);
         Set<String> names = new TreeSet<>();
         start.scope().topics(source).forEach(topic -> names.add(topic.name()));
-        Destination.Described there = await(
+        DestinationAccess.Described there = await(
                 "topics of the destination cannot be described",
                 () -> calls.parts().destination().describe(names));
         StartPlan.Decision decision =
@@ -167,8 +167,8 @@ final class StartJob {
     }
 
     /** Returns the nodes of the destination, once all that must be guarded are. */
-    private Destination.Nodes checkNodes(RecordValue.StartRequest request) {
-        Destination.Nodes nodes;
+    private DestinationAccess.Nodes checkNodes(RecordValue.StartRequest request) {
+        DestinationAccess.Nodes nodes;
         try {
             nodes = calls.nodes();
         } catch (NoAnswerException e) {
@@ -185,7 +185,7 @@ final class StartJob {
             throw new RefusedException(missing.refusal());
         }
         if (check instanceof NodeCheck.NotYet) {
-            throw expiresWithin(LOOK_AGAIN, request)
+            throw expiresWithin(CHECK_AGAIN, request)
                     ? new RefusedException(
                             Refusal.Code.NODES_UNKNOWN,
                             "not every daemon was heard of since this one began to listen; start again in some"
@@ -199,7 +199,7 @@ final class StartJob {
         try {
             return SourceTopics.of(calls.source().allTopics());
         } catch (NoAnswerException e) {
-            if (start.begun() && !expiresWithin(LOOK_AGAIN, start.request())) {
+            if (start.begun() && !expiresWithin(CHECK_AGAIN, start.request())) {
                 LOG.warn("mirror {}: its source cannot be asked for its topics: {}", calls.mirror(), e.getMessage());
                 throw new NotYetException();
             }
@@ -211,7 +211,7 @@ final class StartJob {
     }
 
     /** Returns which topics that exist here already cannot be started, as by configs that a mirror topic cannot have. */
-    private Map<String, Refusal> unfit(Destination.Described there, RecordValue.StartRequest request) {
+    private Map<String, Refusal> unfit(DestinationAccess.Described there, RecordValue.StartRequest request) {
         Map<String, ConfigAnswer> configs = await(
                 "configs of the destination cannot be read",
                 () -> calls.parts().configs().read(there.topics().keySet()));
@@ -229,7 +229,7 @@ final class StartJob {
     }
 
     private static RecordValue.Outcome preview(StartPlan plan, @Nullable Refusal loss, LocalRecords local) {
-        String topics = Listing.of(plan.start().stream().map(SourceTopic::name).toList());
+        String topics = NameList.of(plan.start().stream().map(SourceTopic::name).toList());
         return outcome(
                 true,
                 "would start " + (topics.isEmpty() ? "no topic yet" : topics)
@@ -263,17 +263,17 @@ final class StartJob {
                 records.add(TopicWrites.desired(calls.mirror(), topic, operation, start.request(), local, starts, now));
             }
         }
-        Map<String, CreateTopic> creations = new HashMap<>();
+        Map<String, CreateTopic> retries = new HashMap<>();
         for (SourceTopic topic : plan.create()) {
             Map<String, String> own = configs.configs().get(topic.name());
             if (own != null) {
-                creations.put(
+                retries.put(
                         topic.name(),
                         TopicWrites.creation(
                                 calls.mirror(), topic, start.request().generation(), start.settings(), own));
             }
         }
-        Claims.Result result = claims.write(records, creations);
+        Claims.Result result = claims.write(records, retries);
         result.lost().forEach((topic, refusal) -> report.created(topic, refusal.text()));
         result.created().forEach(topic -> report.created(topic, null));
         result.failed().forEach(report::created);

@@ -51,7 +51,7 @@ record StartPlan(
             StartRequest request,
             StartScope scope,
             SourceTopics source,
-            Map<String, Destination.Topic> destination,
+            Map<String, DestinationAccess.Topic> destination,
             Map<String, Refusal> unfit) {
         String known = facts.definition().sourceClusterId();
         if (known != null && !known.equals(source.clusterId())) {
@@ -143,7 +143,7 @@ record StartPlan(
         if (!skipped.isEmpty()) {
             return new Refusal(
                     Refusal.Code.SECOND_START,
-                    skipped.size() + " topics match and were all started before: " + Listing.of(skipped)
+                    skipped.size() + " topics match and were all started before: " + NameList.of(skipped)
                             + "; to begin one anew, stop it first");
         }
         return refused.isEmpty()
@@ -157,6 +157,6 @@ record StartPlan(
 
     private static String texts(Collection<Refusal> refusals) {
         return new LinkedHashSet<>(refusals)
-                .stream().limit(Listing.MOST).map(Refusal::text).collect(Collectors.joining(". "));
+                .stream().limit(NameList.MOST).map(Refusal::text).collect(Collectors.joining(". "));
     }
 }

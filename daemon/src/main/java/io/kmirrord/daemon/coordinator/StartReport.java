@@ -68,7 +68,7 @@ final class StartReport {
         }
         if (!refused.isEmpty()) {
             text.append("; ").append(refused.size()).append(" cannot be mirrored: ");
-            text.append(refused.values().stream().limit(Listing.MOST).collect(Collectors.joining(". ")));
+            text.append(refused.values().stream().limit(NameList.MOST).collect(Collectors.joining(". ")));
         }
         return text.toString();
     }
@@ -76,10 +76,10 @@ final class StartReport {
     Map<String, String> details() {
         Map<String, String> details = new LinkedHashMap<>();
         details.put("generation", Long.toString(generation));
-        details.put("topics", Listing.of(started));
-        details.put("skipped", Listing.of(skipped));
-        details.put("created", Listing.of(created));
-        details.put("refused", Listing.of(refused.keySet()));
+        details.put("topics", NameList.of(started));
+        details.put("skipped", NameList.of(skipped));
+        details.put("created", NameList.of(created));
+        details.put("refused", NameList.of(refused.keySet()));
         if (!done()) {
             details.put("code", Refusal.Code.NOT_CREATED.name());
         }

@@ -69,8 +69,8 @@ final class StartScope {
      */
     static List<String> started(MirrorFacts facts, RecordValue.StartRequest request) {
         RecordValue.Mirror definition = facts.definition();
-        List<String> asked = request.includes().isEmpty() ? definition.includes() : request.includes();
-        return facts.isOver() ? asked : union(definition.started(), asked);
+        List<String> requested = request.includes().isEmpty() ? definition.includes() : request.includes();
+        return facts.isOver() ? requested : union(definition.started(), requested);
     }
 
     /** Returns both lists, the first one's order first, without repetitions. */

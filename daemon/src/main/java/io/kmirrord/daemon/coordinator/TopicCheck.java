@@ -22,7 +22,7 @@ final class TopicCheck {
      * @param there the topic of that name at the destination, null if there is none
      * @return null if nothing speaks against it
      */
-    static @Nullable Refusal of(SourceTopic topic, @Nullable String elsewhere, Destination.@Nullable Topic there) {
+    static @Nullable Refusal of(SourceTopic topic, @Nullable String elsewhere, DestinationAccess.@Nullable Topic there) {
         String name = "topic '" + topic.name() + "'";
         if (elsewhere != null) {
             return new Refusal(
@@ -70,7 +70,7 @@ final class TopicCheck {
     }
 
     /** Returns why topics cannot be checked here, by name: whether they exist is not known. */
-    static Map<String, Refusal> unreadable(Destination.Described here) {
+    static Map<String, Refusal> unreadable(DestinationAccess.Described here) {
         Map<String, Refusal> refused = new TreeMap<>();
         here.unreadable()
                 .forEach((topic, why) -> refused.put(

@@ -38,10 +38,10 @@ final class TopicCreation {
         Map<String, String> failed = new TreeMap<>();
         List<CreateTopic> left = List.copyOf(requests);
         while (!left.isEmpty()) {
-            Map<CreateTopic, CompletableFuture<?>> asked = new LinkedHashMap<>();
-            left.forEach(request -> asked.put(request, controller.createTopic(request)));
+            Map<CreateTopic, CompletableFuture<?>> requested = new LinkedHashMap<>();
+            left.forEach(request -> requested.put(request, controller.createTopic(request)));
             List<CreateTopic> again = new ArrayList<>();
-            asked.forEach((request, answer) -> {
+            requested.forEach((request, answer) -> {
                 try {
                     await(() -> answer);
                     LOG.info("{} is there with the source's id, configs {}", request.name(), request.configs());
@@ -91,11 +91,11 @@ final class TopicCreation {
      */
     static Map<String, String> withoutRefused(Map<String, String> configs, Throwable problem) {
         String text = problem instanceof BridgeException ? String.valueOf(problem.getMessage()) : "";
-        int told = text.indexOf(INVALID_CONFIG);
-        if (told < 0) {
+        int at = text.indexOf(INVALID_CONFIG);
+        if (at < 0) {
             return configs;
         }
-        Set<String> named = new HashSet<>(Arrays.asList(NOT_IN_A_KEY.split(text.substring(told))));
+        Set<String> named = new HashSet<>(Arrays.asList(NOT_IN_A_KEY.split(text.substring(at))));
         Map<String, String> accepted = new TreeMap<>(configs);
         accepted.keySet().removeIf(named::contains);
         return accepted;

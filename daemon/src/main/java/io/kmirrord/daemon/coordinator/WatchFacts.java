@@ -99,7 +99,7 @@ record WatchFacts(
     }
 
     /** Returns whether a topic whose desired state is STOPPED needs nothing more: all of it is stopped, or it is gone. */
-    boolean isSettled(WatchedTopic topic, Destination.@Nullable Topic there) {
+    boolean isSettled(WatchedTopic topic, DestinationAccess.@Nullable Topic there) {
         if (!topic.stop()) {
             return false;
         }

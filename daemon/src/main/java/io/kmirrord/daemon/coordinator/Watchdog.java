@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
-import io.kmirrord.daemon.shard.Share;
+import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,21 +29,21 @@ final class Watchdog {
     private static final int MOST_LINES = 20;
 
     private final CoordinatorParts parts;
-    private final HeartbeatMonitor beats;
-    private final GracePeriods lasting = new GracePeriods();
+    private final HeartbeatMonitor heartbeats;
+    private final GracePeriods gracePeriods = new GracePeriods();
     private final LeaderMoves moves = new LeaderMoves();
     /** Stopped topics that are not described again, since nothing becomes of them any more. */
     private Set<WatchFacts.WatchedTopic> settled = Set.of();
 
     private List<Unowned> unowned = List.of();
     private Map<String, Integer> expected = Map.of();
-    private boolean looking;
+    private boolean checking;
     private String problem = "";
-    private final Share share = new Share();
+    private final CpuShare share = new CpuShare();
 
-    Watchdog(CoordinatorParts parts, HeartbeatMonitor beats) {
+    Watchdog(CoordinatorParts parts, HeartbeatMonitor heartbeats) {
         this.parts = parts;
-        this.beats = beats;
+        this.heartbeats = heartbeats;
     }
 
     List<Unowned> unowned() {
@@ -61,11 +61,11 @@ final class Watchdog {
     }
 
     /** Looks once, unless the look before is still under way; {@code then} runs when it is done. */
-    void look(Set<String> mirrors, Runnable then) {
-        if (looking) {
+    void check(Set<String> mirrors, Runnable then) {
+        if (checking) {
             return;
         }
-        looking = true;
+        checking = true;
         Set<WatchFacts.WatchedTopic> known = settled;
         parts.queue().then(parts.topic().read(view -> WatchFacts.read(view, mirrors, known)), (facts, failure) -> {
             if (facts == null) {
@@ -78,7 +78,7 @@ final class Watchdog {
                 if (topics == null) {
                     failed(refused, then);
                 } else {
-                    looking = false;
+                    checking = false;
                     problem = "";
                     share.run(() -> seen(facts, topics));
                     then.run();
@@ -88,7 +88,7 @@ final class Watchdog {
     }
 
     private void failed(@Nullable Throwable failure, Runnable then) {
-        looking = false;
+        checking = false;
         String text = String.valueOf(failure == null ? null : failure.getMessage());
         if (!text.equals(problem)) {
             LOG.warn("partitions cannot be watched: {}", text);
@@ -97,10 +97,10 @@ final class Watchdog {
         then.run();
     }
 
-    private void seen(WatchFacts facts, Map<String, Destination.Topic> topics) {
+    private void seen(WatchFacts facts, Map<String, DestinationAccess.Topic> topics) {
         long now = parts.nanos().getAsLong();
-        Destination.Topic state = topics.get(parts.stateTopic());
-        List<Unowned> found = lasting.take(OwnerCheck.of(facts, topics, node -> beats.of(node, now)), now);
+        DestinationAccess.Topic state = topics.get(parts.stateTopic());
+        List<Unowned> found = gracePeriods.take(OwnerCheck.of(facts, topics, node -> heartbeats.of(node, now)), now);
         log(found);
         unowned = List.copyOf(found);
         expected = count(facts, topics);
@@ -113,38 +113,38 @@ final class Watchdog {
         for (Unowned one : found) {
             boolean atDaemon =
                     one.reason() == Unowned.Reason.DAEMON_SILENT || one.reason() == Unowned.Reason.BRIDGE_NOT_LINKED;
-            Destination.Topic topic = topics.get(one.topic());
+            DestinationAccess.Topic topic = topics.get(one.topic());
             if (atDaemon && topic != null) {
                 candidates.add(new LeaderMoves.Candidate(
                         new TopicPartition(one.topic(), one.partition()),
                         topic.partitions().get(one.partition())));
             }
         }
-        move(moves.next(candidates, node -> beats.of(node, now).live(), now));
+        move(moves.next(candidates, node -> heartbeats.of(node, now).live(), now));
     }
 
-    private static Map<String, Integer> count(WatchFacts facts, Map<String, Destination.Topic> topics) {
+    private static Map<String, Integer> count(WatchFacts facts, Map<String, DestinationAccess.Topic> topics) {
         Map<String, Integer> counts = new TreeMap<>();
         for (WatchFacts.WatchedTopic watched : facts.watched()) {
             if (watched.stop()) {
                 continue;
             }
-            Destination.Topic topic = topics.get(watched.topic());
+            DestinationAccess.Topic topic = topics.get(watched.topic());
             counts.merge(
                     watched.mirror(), topic == null ? 0 : topic.partitions().size(), Integer::sum);
         }
         return counts;
     }
 
-    private List<LeaderMoves.Candidate> ofStateTopic(Destination.@Nullable Topic topic, long now) {
+    private List<LeaderMoves.Candidate> ofStateTopic(DestinationAccess.@Nullable Topic topic, long now) {
         List<LeaderMoves.Candidate> mine = new ArrayList<>();
         if (topic != null) {
-            for (Destination.Partition partition : topic.partitions()) {
-                NodeHealth leader = partition.leader() < 0 ? null : beats.of(partition.leader(), now);
+            for (DestinationAccess.Partition partition : topic.partitions()) {
+                NodeHealth leader = partition.leader() < 0 ? null : heartbeats.of(partition.leader(), now);
                 boolean broken = leader != null
                         && (leader.kind() == NodeHealth.Kind.SILENT || leader.kind() == NodeHealth.Kind.NOT_LINKED);
                 OptionalInt successor = LeaderMoves.successor(
-                        partition, node -> beats.of(node, now).live());
+                        partition, node -> heartbeats.of(node, now).live());
                 if (broken && successor.isPresent() && successor.getAsInt() == parts.nodeId()) {
                     mine.add(
                             new LeaderMoves.Candidate(new TopicPartition(topic.name(), partition.number()), partition));

@@ -25,7 +25,7 @@ public final class FetchPace {
     private final Map<String, Mirror> mirrors = new HashMap<>();
     private final Limit all;
     private final Limit clients;
-    private long asked;
+    private long requested;
     private long catchUpBytes;
     private boolean ticking;
 
@@ -193,7 +193,7 @@ public final class FetchPace {
                     spend(bytes, farBehind);
                     return true;
                 }
-                waiting.add(new Fetch(asked++, bytes, farBehind, go));
+                waiting.add(new Fetch(requested++, bytes, farBehind, go));
                 release();
                 return false;
             }

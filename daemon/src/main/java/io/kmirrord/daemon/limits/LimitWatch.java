@@ -31,7 +31,7 @@ public final class LimitWatch implements AutoCloseable {
     private final ConfigFile file;
     private final BridgeClient bridge;
     private boolean yields;
-    private ClientCare care = new ClientCare();
+    private CatchUpThrottle care = new CatchUpThrottle();
     private @Nullable Reading last;
 
     private record Reading(long nanos, Response.ProduceTimes times, long catchUpBytes) {
@@ -115,7 +115,7 @@ public final class LimitWatch implements AutoCloseable {
         Reading now = times == null ? null : new Reading(System.nanoTime(), times, pace.catchUpBytes());
         last = now;
         if (before == null || now == null || now.requests() < before.requests()) {
-            care = new ClientCare();
+            care = new CatchUpThrottle();
             pace.limitCatchUp(0);
             return;
         }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.monitoring;
 
-import io.kmirrord.daemon.monitoring.http.Health;
+import io.kmirrord.daemon.monitoring.http.HealthChecks;
 import io.kmirrord.daemon.monitoring.http.MonitoringPages;
 import io.kmirrord.daemon.monitoring.http.MonitoringServer;
 import io.kmirrord.daemon.monitoring.http.QueueProbe;
@@ -50,9 +50,9 @@ public final class Monitoring implements AutoCloseable {
                     listen,
                     new MonitoringPages(
                             metrics::scrape,
-                            () -> Health.liveness(queues, QUEUE_TIMEOUT),
-                            () -> Health.readiness(snapshots.current()),
-                            () -> Health.notes(snapshots.current())));
+                            () -> HealthChecks.liveness(queues, QUEUE_TIMEOUT),
+                            () -> HealthChecks.readiness(snapshots.current()),
+                            () -> HealthChecks.notes(snapshots.current())));
         } catch (IOException e) {
             metrics.close();
             throw e;
@@ -74,7 +74,7 @@ public final class Monitoring implements AutoCloseable {
     public void running(MetricsSource present, List<QueueProbe> eventQueues) {
         engine = present;
         queues = List.copyOf(eventQueues);
-        notifier.ready(() -> Health.liveness(queues, QUEUE_TIMEOUT));
+        notifier.ready(() -> HealthChecks.liveness(queues, QUEUE_TIMEOUT));
     }
 
     /** To be called first when the process ends. Blocks for a second at most. */

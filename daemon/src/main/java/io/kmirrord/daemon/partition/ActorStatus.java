@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lagMs age of the copy, see {@link io.kmirrord.daemon.replication.CopyAge}; -1 if not known, and where the copy is final
  */
 public record ActorStatus(
-        MirrorPartition place,
+        MirrorPartition partition,
         PartitionState state,
         @Nullable Progress progress,
         @Nullable CopyPhase phase,
@@ -33,7 +33,7 @@ public record ActorStatus(
 
     /** The partitions of many. */
     public static Set<PartitionId> ids(Collection<ActorStatus> statuses) {
-        return statuses.stream().map(status -> status.place().id()).collect(Collectors.toSet());
+        return statuses.stream().map(status -> status.partition().id()).collect(Collectors.toSet());
     }
 
     /** Returns phase and reason of the copy, as operators read them. */

@@ -42,29 +42,29 @@ final class BridgeEffects {
         this.bridge = bridge;
     }
 
-    CompletableFuture<Response.PartitionDescription> describe(TopicIdPartition partition) {
-        return bridge.send(new Request.Describe(List.of(partition)), Response.Description.class)
+    CompletableFuture<Response.PartitionDescription> describe(TopicIdPartition id) {
+        return bridge.send(new Request.Describe(List.of(id)), Response.Description.class)
                 .thenApply(description -> {
                     if (description.partitions().isEmpty()
                             || !description.partitions().get(0).leader()) {
                         throw new CompletionException(new BridgeException(
-                                ErrorCode.NOT_LEADER, "the local broker does not lead " + partition));
+                                ErrorCode.NOT_LEADER, "the local broker does not lead " + id));
                     }
                     return description.partitions().get(0);
                 });
     }
 
-    CompletableFuture<Event> describeLog(MirrorPartition place, Effect.DescribeLog effect) {
-        return describe(place.partition())
-                .thenCompose(log -> controlOnly(place, log)
+    CompletableFuture<Event> describeLog(MirrorPartition partition, Effect.DescribeLog effect) {
+        return describe(partition.bridgeId())
+                .thenCompose(log -> controlOnly(partition, log)
                         .thenApply(controlOnly -> new Event.LogDescribed(effect.id(), localLog(log, controlOnly))));
     }
 
-    private CompletableFuture<Boolean> controlOnly(MirrorPartition place, Response.PartitionDescription log) {
+    private CompletableFuture<Boolean> controlOnly(MirrorPartition partition, Response.PartitionDescription log) {
         long offsets = log.logEndOffset() - log.logStartOffset();
         return offsets == 0 || offsets > MOST_CONTROL_BATCHES
                 ? CompletableFuture.completedFuture(false)
-                : read(place, log.logStartOffset(), CONTROL_BATCHES_BYTES)
+                : read(partition, log.logStartOffset(), CONTROL_BATCHES_BYTES)
                         .thenApply(records -> isControlUpTo(
                                 log.logEndOffset(), RecordBatches.headers(Unpooled.wrappedBuffer(records.records()))));
     }
@@ -100,10 +100,10 @@ final class BridgeEffects {
                 controlOnly);
     }
 
-    CompletableFuture<Event> truncate(MirrorPartition place, Effect.Truncate effect) {
+    CompletableFuture<Event> truncate(MirrorPartition partition, Effect.Truncate effect) {
         Request request = new Request.Truncate(
-                place.ref(effect.id()),
-                place.partition(),
+                partition.ref(effect.id()),
+                partition.bridgeId(),
                 effect.id().leaderEpoch(),
                 effect.offset(),
                 effect.savedTo(),
@@ -112,10 +112,10 @@ final class BridgeEffects {
                 .thenApply(cut -> new Event.CutDone(effect.id(), cut.logEndOffset()));
     }
 
-    CompletableFuture<Event> restartAt(MirrorPartition place, Effect.RestartAt effect) {
+    CompletableFuture<Event> restartAt(MirrorPartition partition, Effect.RestartAt effect) {
         Request request = new Request.RestartAt(
-                place.ref(effect.id()),
-                place.partition(),
+                partition.ref(effect.id()),
+                partition.bridgeId(),
                 effect.id().leaderEpoch(),
                 effect.offset(),
                 effect.savedTo(),
@@ -124,20 +124,20 @@ final class BridgeEffects {
                 .thenApply(cut -> new Event.CutDone(effect.id(), cut.logEndOffset()));
     }
 
-    CompletableFuture<Event> awaitBarrier(MirrorPartition place, Effect.AwaitBarrier effect) {
-        return await(place, effect.id(), -1).thenApply(awaited -> new Event.BarrierReached(effect.id()));
+    CompletableFuture<Event> awaitBarrier(MirrorPartition partition, Effect.AwaitBarrier effect) {
+        return await(partition, effect.id(), -1).thenApply(awaited -> new Event.BarrierReached(effect.id()));
     }
 
-    private CompletableFuture<Response.Awaited> await(MirrorPartition place, EffectId id, long highWatermark) {
+    private CompletableFuture<Response.Awaited> await(MirrorPartition partition, EffectId id, long highWatermark) {
         return bridge.send(
-                new Request.Await(place.partition(), id.leaderEpoch(), highWatermark, WAIT_MS), Response.Awaited.class);
+                new Request.Await(partition.bridgeId(), id.leaderEpoch(), highWatermark, WAIT_MS), Response.Awaited.class);
     }
 
-    CompletableFuture<Event> awaitHighWatermark(MirrorPartition place, Effect.AwaitHighWatermark effect) {
+    CompletableFuture<Event> awaitHighWatermark(MirrorPartition partition, Effect.AwaitHighWatermark effect) {
         EffectId id = effect.id();
-        return describe(place.partition())
-                .thenCompose(log -> await(place, id, log.logEndOffset()))
-                .thenCompose(awaited -> describe(place.partition()))
+        return describe(partition.bridgeId())
+                .thenCompose(log -> await(partition, id, log.logEndOffset()))
+                .thenCompose(awaited -> describe(partition.bridgeId()))
                 .thenApply(log -> reached(id, log));
     }
 
@@ -153,34 +153,34 @@ final class BridgeEffects {
         return new Event.HighWatermarkReached(id, log.logEndOffset(), last);
     }
 
-    CompletableFuture<Event> abortOpen(MirrorPartition place, Effect.AbortOpen effect) {
+    CompletableFuture<Event> abortOpen(MirrorPartition partition, Effect.AbortOpen effect) {
         EffectId id = effect.id();
         return bridge.send(
-                        new Request.AbortOpen(place.ref(id), place.partition(), id.leaderEpoch()),
+                        new Request.AbortOpen(partition.ref(id), partition.bridgeId(), id.leaderEpoch()),
                         Response.Aborted.class)
-                .thenCompose(aborted -> await(place, id, aborted.logEndOffset()))
+                .thenCompose(aborted -> await(partition, id, aborted.logEndOffset()))
                 .thenApply(awaited -> new Event.OpenAborted(id));
     }
 
-    CompletableFuture<Event> putMark(MirrorPartition place, Effect.PutMark effect) {
+    CompletableFuture<Event> putMark(MirrorPartition partition, Effect.PutMark effect) {
         EffectId id = effect.id();
-        return markOf(place, id)
+        return markOf(partition, id)
                 .thenCompose(present -> present.isPresent()
                         ? CompletableFuture.completedFuture(present.get())
                         : bridge.send(
-                                        new Request.ResetMark(place.ref(id), place.partition(), id.leaderEpoch()),
+                                        new Request.ResetMark(partition.ref(id), partition.bridgeId(), id.leaderEpoch()),
                                         Response.Marked.class)
                                 .thenApply(Response.Marked::offset))
                 .thenCompose(
-                        offset -> await(place, id, offset + 1).thenApply(awaited -> new Event.MarkPut(id, offset)));
+                        offset -> await(partition, id, offset + 1).thenApply(awaited -> new Event.MarkPut(id, offset)));
     }
 
     /** The mark of this stop that the log ends with already: who put it died before it was recorded. */
-    private CompletableFuture<Optional<Long>> markOf(MirrorPartition place, EffectId id) {
-        return describe(place.partition())
+    private CompletableFuture<Optional<Long>> markOf(MirrorPartition partition, EffectId id) {
+        return describe(partition.bridgeId())
                 .thenCompose(log -> log.logEndOffset() == log.logStartOffset()
                         ? CompletableFuture.completedFuture(Optional.empty())
-                        : read(place, log.logEndOffset() - 1, LAST_BATCH_BYTES)
+                        : read(partition, log.logEndOffset() - 1, LAST_BATCH_BYTES)
                                 .thenApply(records ->
                                         markIn(RecordBatches.headers(Unpooled.wrappedBuffer(records.records())), id)));
     }
@@ -200,14 +200,14 @@ final class BridgeEffects {
     }
 
     /** Raw batches from an offset on. */
-    CompletableFuture<Response.Records> read(MirrorPartition place, long offset, int maxBytes) {
-        return bridge.send(new Request.Read(place.partition(), offset, maxBytes), Response.Records.class);
+    CompletableFuture<Response.Records> read(MirrorPartition partition, long offset, int maxBytes) {
+        return bridge.send(new Request.Read(partition.bridgeId(), offset, maxBytes), Response.Records.class);
     }
 
     /** The fence of a topic in this node's view of the metadata. */
-    CompletableFuture<Optional<Fence>> fence(MirrorPartition place) {
-        return bridge.send(new Request.Describe(List.of(place.partition())), Response.Description.class)
+    CompletableFuture<Optional<Fence>> fence(MirrorPartition partition) {
+        return bridge.send(new Request.Describe(List.of(partition.bridgeId())), Response.Description.class)
                 .thenApply(description ->
-                        Optional.ofNullable(description.fences().get(place.id().topicId())));
+                        Optional.ofNullable(description.fences().get(partition.id().topicId())));
     }
 }

@@ -32,48 +32,48 @@ final class ControllerEffects {
      * Puts a fence. A copy that goes on under another leadership finds its fence in place: it needs no controller then, of which
      * there may be none after the outage that moved the leadership.
      */
-    CompletableFuture<Event> putFence(MirrorPartition place, Effect.PutFence effect) {
+    CompletableFuture<Event> putFence(MirrorPartition partition, Effect.PutFence effect) {
         if (effect.phase() != FencePhase.MIRRORING || effect.decideStop()) {
-            return advance(place, effect);
+            return advance(partition, effect);
         }
-        return local.fence(place)
-                .thenCompose(present -> present.filter(fence -> mirrors(fence, place, effect.id()))
+        return local.fence(partition)
+                .thenCompose(present -> present.filter(fence -> mirrors(fence, partition, effect.id()))
                         .map(fence -> CompletableFuture.<Event>completedFuture(
                                 new Event.FencePut(effect.id(), fence.stopEpoch())))
-                        .orElseGet(() -> advance(place, effect)));
+                        .orElseGet(() -> advance(partition, effect)));
     }
 
     /** What the node sees was committed, and fences never move back. */
-    private static boolean mirrors(Fence fence, MirrorPartition place, EffectId id) {
-        return fence.ref().equals(place.ref(id)) && fence.phaseOf(place.id().partition()) == Phase.MIRRORING;
+    private static boolean mirrors(Fence fence, MirrorPartition partition, EffectId id) {
+        return fence.ref().equals(partition.ref(id)) && fence.phaseOf(partition.id().partition()) == Phase.MIRRORING;
     }
 
-    private CompletableFuture<Event> advance(MirrorPartition place, Effect.PutFence effect) {
+    private CompletableFuture<Event> advance(MirrorPartition partition, Effect.PutFence effect) {
         // A generation begins for the whole topic at once; later phases are reached partition by partition.
-        int partition = effect.phase() == FencePhase.PREPARING
+        int index = effect.phase() == FencePhase.PREPARING
                 ? ControllerCalls.ALL_PARTITIONS
-                : place.id().partition();
-        return fence(place, effect.id(), effect.phase(), partition, effect.decideStop())
+                : partition.id().partition();
+        return fence(partition, effect.id(), effect.phase(), index, effect.decideStop())
                 .thenApply(advanced -> new Event.FencePut(effect.id(), advanced.stopEpoch()));
     }
 
-    CompletableFuture<Event> openPartition(MirrorPartition place, Effect.OpenPartition effect) {
-        return fence(place, effect.id(), FencePhase.STOPPED, place.id().partition(), false)
+    CompletableFuture<Event> openPartition(MirrorPartition partition, Effect.OpenPartition effect) {
+        return fence(partition, effect.id(), FencePhase.STOPPED, partition.id().partition(), false)
                 .thenApply(advanced -> new Event.PartitionOpened(effect.id()));
     }
 
     private CompletableFuture<Response.FenceAdvanced> fence(
-            MirrorPartition place, EffectId id, FencePhase phase, int partition, boolean decideStop) {
+            MirrorPartition partition, EffectId id, FencePhase phase, int index, boolean decideStop) {
         CompletableFuture<Response.FenceAdvanced> advanced = controller.advanceFence(
-                place.id().topicId(), place.ref(id), Phase.valueOf(phase.name()), partition, decideStop);
+                partition.id().topicId(), partition.ref(id), Phase.valueOf(phase.name()), index, decideStop);
         return coded(id, advanced)
                 .thenCompose(answer ->
-                        inForce.at(place.partition(), answer.metadataOffset()).thenApply(nothing -> answer));
+                        inForce.at(partition.bridgeId(), answer.metadataOffset()).thenApply(nothing -> answer));
     }
 
-    CompletableFuture<Event> raiseEpoch(MirrorPartition place, Effect.RaiseEpoch effect) {
+    CompletableFuture<Event> raiseEpoch(MirrorPartition partition, Effect.RaiseEpoch effect) {
         CompletableFuture<Response.Written> raised = controller.raiseEpoch(
-                place.id().topicId(), place.ref(effect.id()), place.id().partition(), effect.minEpoch());
+                partition.id().topicId(), partition.ref(effect.id()), partition.id().partition(), effect.minEpoch());
         return coded(effect.id(), raised).thenApply(written -> new Event.EpochRaised(effect.id()));
     }
 

@@ -11,15 +11,15 @@ public interface EffectObserver {
     /** Looks at nothing. */
     EffectObserver NONE = new EffectObserver() {
         @Override
-        public void begins(MirrorPartition place, EffectName effect) {}
+        public void begins(MirrorPartition partition, EffectName effect) {}
 
         @Override
-        public void ended(MirrorPartition place, EffectName effect) {}
+        public void ended(MirrorPartition partition, EffectName effect) {}
     };
 
     /** An effect is about to begin. It may never end, as when the daemon is closed. */
-    void begins(MirrorPartition place, EffectName effect);
+    void begins(MirrorPartition partition, EffectName effect);
 
     /** An effect was acknowledged or failed. The machine gets the event next, unless it went on with another leadership meanwhile. */
-    void ended(MirrorPartition place, EffectName effect);
+    void ended(MirrorPartition partition, EffectName effect);
 }

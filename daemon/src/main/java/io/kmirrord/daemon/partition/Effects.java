@@ -41,85 +41,85 @@ final class Effects {
      * @return its answer, empty for an effect without one; fails with {@link EffectFailure} or whatever the bridge, the
      *     source or the state topic failed with. Completes on any thread
      */
-    CompletableFuture<Optional<Event>> run(MirrorPartition place, Effect effect) {
+    CompletableFuture<Optional<Event>> run(MirrorPartition partition, Effect effect) {
         return effect instanceof Effect.PersistState persist
-                ? states.persist(place, persist)
-                : answered(place, effect).thenApply(Optional::of);
+                ? states.persist(partition, persist)
+                : answered(partition, effect).thenApply(Optional::of);
     }
 
     /** See {@link SourceEffects#confirmTopic}. */
-    CompletableFuture<Void> confirmTopic(MirrorPartition place) {
-        return source.confirmTopic(place);
+    CompletableFuture<Void> confirmTopic(MirrorPartition partition) {
+        return source.confirmTopic(partition);
     }
 
     /** See {@link SourceEffects#tombstonesLastMs(MirrorPartition)}. */
-    CompletableFuture<Long> tombstonesLastMs(MirrorPartition place) {
-        return source.tombstonesLastMs(place);
+    CompletableFuture<Long> tombstonesLastMs(MirrorPartition partition) {
+        return source.tombstonesLastMs(partition);
     }
 
-    private CompletableFuture<Event> answered(MirrorPartition place, Effect effect) {
+    private CompletableFuture<Event> answered(MirrorPartition partition, Effect effect) {
         if (effect instanceof Effect.ReadSourcePosition it) {
-            return source.position(place, it);
+            return source.position(partition, it);
         }
         if (effect instanceof Effect.AskSourceEpoch it) {
-            return source.epochEnd(place, it);
+            return source.epochEnd(partition, it);
         }
         if (effect instanceof Effect.CompareTail it) {
-            return source.compareTail(place, it);
+            return source.compareTail(partition, it);
         }
         if (effect instanceof Effect.PutFence it) {
             // Whoever writes records shall not take a topic from its clients by a source that this host does not allow.
             CompletableFuture<Void> allowed = it.phase() == FencePhase.STOPPING
                     ? CompletableFuture.completedFuture(null)
-                    : source.requireAllowed(place);
-            return allowed.thenCompose(nothing -> controller.putFence(place, it));
+                    : source.requireAllowed(partition);
+            return allowed.thenCompose(nothing -> controller.putFence(partition, it));
         }
         if (effect instanceof Effect.RaiseEpoch it) {
-            return controller.raiseEpoch(place, it);
+            return controller.raiseEpoch(partition, it);
         }
         if (effect instanceof Effect.OpenPartition it) {
             // Before clients may write, and after STOPPING is recorded: who syncs offsets reads that first.
-            return settling.settle(place.id().mirror(), SourceEffects.name(place))
-                    .thenCompose(settled -> controller.openPartition(place, it));
+            return settling.settle(partition.id().mirror(), SourceEffects.name(partition))
+                    .thenCompose(settled -> controller.openPartition(partition, it));
         }
         if (effect instanceof Effect.MeasureCut it) {
-            return salvage.measure(place, it.fromOffset())
+            return salvage.measure(partition, it.fromOffset())
                     .thenCombine(
-                            source.nextEpoch(place, it.fromOffset()),
+                            source.nextEpoch(partition, it.fromOffset()),
                             (bytes, epoch) -> new Event.CutMeasured(it.id(), bytes, epoch));
         }
         if (effect instanceof Effect.Salvage it) {
-            return source.clusterId(place)
-                    .thenCompose(cluster -> salvage.save(place, it, cluster.orElse(null)))
+            return source.clusterId(partition)
+                    .thenCompose(cluster -> salvage.save(partition, it, cluster.orElse(null)))
                     .thenApply(saved -> {
-                        LOG.warn("{}: {} bytes were saved before a cut", place, saved.bytes());
+                        LOG.warn("{}: {} bytes were saved before a cut", partition, saved.bytes());
                         return new Event.Salvaged(it.id(), saved.end(), saved.records(), saved.bytes());
                     });
         }
-        return onLog(place, effect);
+        return onLog(partition, effect);
     }
 
-    private CompletableFuture<Event> onLog(MirrorPartition place, Effect effect) {
+    private CompletableFuture<Event> onLog(MirrorPartition partition, Effect effect) {
         if (effect instanceof Effect.DescribeLog it) {
-            return local.describeLog(place, it);
+            return local.describeLog(partition, it);
         }
         if (effect instanceof Effect.Truncate it) {
-            return local.truncate(place, it);
+            return local.truncate(partition, it);
         }
         if (effect instanceof Effect.RestartAt it) {
-            return local.restartAt(place, it);
+            return local.restartAt(partition, it);
         }
         if (effect instanceof Effect.AwaitBarrier it) {
-            return local.awaitBarrier(place, it);
+            return local.awaitBarrier(partition, it);
         }
         if (effect instanceof Effect.AwaitHighWatermark it) {
-            return local.awaitHighWatermark(place, it);
+            return local.awaitHighWatermark(partition, it);
         }
         if (effect instanceof Effect.AbortOpen it) {
-            return local.abortOpen(place, it);
+            return local.abortOpen(partition, it);
         }
         if (effect instanceof Effect.PutMark it) {
-            return local.putMark(place, it);
+            return local.putMark(partition, it);
         }
         throw new IllegalStateException("an effect that the actor carries out itself: " + effect);
     }

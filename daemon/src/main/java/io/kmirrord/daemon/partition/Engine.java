@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Engine implements StateTopic.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+    private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
     /** How often the files of source profiles are checked. */
     private static final Duration PROFILES = Duration.ofSeconds(3);
 
@@ -48,18 +48,18 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     private final CompactedTopics compacted = new CompactedTopics();
     private final LeadershipLookup lookup;
     private final MirrorSources sources;
-    private final Map<TopicIdPartition, Leadership> led = new HashMap<>();
+    private final Map<TopicIdPartition, LocalLeadership> led = new HashMap<>();
     private final Map<String, MirrorInfo> mirrors = new HashMap<>();
     /** Partitions with an actor, by the leader epoch that the actor knows. */
     private final Map<MirrorPartition, Integer> acting = new HashMap<>();
 
     private final Set<MirrorPartition> wanted = new LinkedHashSet<>();
-    private boolean looking;
+    private boolean reconciling;
     private boolean stopped;
 
     public Engine(EngineParts parts, List<EventQueue> queues) {
         this.parts = parts;
-        sources = new MirrorSources(parts, this::viewed, this::look);
+        sources = new MirrorSources(parts, this::viewed, this::reconcile);
         BridgeEffects local = new BridgeEffects(parts.bridge());
         Effects effects = new Effects(
                 local,
@@ -107,7 +107,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                     BlockedTopics.of(view, name, parts.topic().clusterId());
             Map<String, Long> waiting = WaitingSettings.of(view, name);
             compacted.recorded(view, name);
-            shards.forEach(shard -> shard.told(name, blocked, waiting));
+            shards.forEach(shard -> shard.syncChanged(name, blocked, waiting));
         });
         Map<String, Optional<MirrorInfo>> news = new HashMap<>();
         for (String name : touched) {
@@ -161,7 +161,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
             }
             desired(now, before);
         });
-        look();
+        reconcile();
     }
 
     /** The first cluster that answered this daemon may be another than the one that answered where the mirror was started. */
@@ -173,8 +173,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
 
     /** Ends whatever runs for a mirror; completes when nothing of it counts any more. */
     private CompletableFuture<Void> end(String name) {
-        acting.keySet().removeIf(place -> place.id().mirror().equals(name));
-        wanted.removeIf(place -> place.id().mirror().equals(name));
+        acting.keySet().removeIf(partition -> partition.id().mirror().equals(name));
+        wanted.removeIf(partition -> partition.id().mirror().equals(name));
         CompletableFuture<?>[] dropped =
                 shards.stream().map(shard -> shard.drop(name)).toArray(CompletableFuture[]::new);
         sources.end(name);
@@ -197,27 +197,27 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
 
     /** Passes changed desired states to actors, and asks for actors where there are none. */
     private void desired(MirrorInfo info, @Nullable MirrorInfo before) {
-        for (Leadership leadership : led.values()) {
+        for (LocalLeadership leadership : led.values()) {
             StateView.DesiredTopic desired = desiredFor(info, leadership);
             if (desired == null) {
                 continue;
             }
-            MirrorPartition place = place(info.name(), leadership);
-            if (!acting.containsKey(place)) {
-                wanted.add(place);
+            MirrorPartition partition = partition(info.name(), leadership);
+            if (!acting.containsKey(partition)) {
+                wanted.add(partition);
             } else if (before == null
                     || !desired.equals(before.topics().get(leadership.topic()))
                     || !java.util.Objects.equals(before.settings(), info.settings())) {
-                shardOf(place.id())
+                shardOf(partition.id())
                         .desired(
-                                place.id(),
+                                partition.id(),
                                 new Event.DesiredStateChanged(
                                         desired.desired(), lookup.settings(info, leadership.topic())));
             }
         }
     }
 
-    private static StateView.@Nullable DesiredTopic desiredFor(MirrorInfo info, Leadership leadership) {
+    private static StateView.@Nullable DesiredTopic desiredFor(MirrorInfo info, LocalLeadership leadership) {
         StateView.DesiredTopic desired = info.topics().get(leadership.topic());
         boolean other = desired != null
                 && desired.topicId() != null
@@ -225,104 +225,104 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         return other ? null : desired;
     }
 
-    private static MirrorPartition place(String mirror, Leadership leadership) {
-        TopicIdPartition partition = leadership.partition();
+    private static MirrorPartition partition(String mirror, LocalLeadership leadership) {
+        TopicIdPartition id = leadership.partition();
         return new MirrorPartition(
-                new PartitionId(mirror, partition.topicId(), partition.partition()), leadership.topic());
+                new PartitionId(mirror, id.topicId(), id.partition()), leadership.topic());
     }
 
     /** Leaderships that changed. To be called on the node queue. */
-    public void leaderships(Collection<Leadership> changed) {
+    public void leaderships(Collection<LocalLeadership> changed) {
         Set<TopicIdPartition> lost = new HashSet<>();
-        for (Leadership leadership : changed) {
+        for (LocalLeadership leadership : changed) {
             if (leadership.isLed()) {
                 led.put(leadership.partition(), leadership);
                 mirrors.values().stream()
                         .filter(info -> desiredFor(info, leadership) != null)
-                        .forEach(info -> wanted.add(place(info.name(), leadership)));
+                        .forEach(info -> wanted.add(partition(info.name(), leadership)));
             } else {
                 led.remove(leadership.partition());
                 lost.add(leadership.partition());
             }
         }
         if (!lost.isEmpty()) {
-            acting.keySet().removeIf(place -> lost.contains(place.partition()));
-            wanted.removeIf(place -> lost.contains(place.partition()));
+            acting.keySet().removeIf(partition -> lost.contains(partition.bridgeId()));
+            wanted.removeIf(partition -> lost.contains(partition.bridgeId()));
             shards.forEach(shard -> shard.lost(lost));
         }
-        look();
+        reconcile();
     }
 
     /**
      * Looks up what is recorded about the partitions that want an actor, all in one go. Those whose records cannot be read now
      * wait, and hold up no other.
      */
-    private void look() {
-        if (looking || stopped || wanted.isEmpty()) {
+    private void reconcile() {
+        if (reconciling || stopped || wanted.isEmpty()) {
             return;
         }
-        looking = true;
+        reconciling = true;
         Set<Integer> unreadable = parts.topic().unreadable();
-        Set<MirrorPartition> asked = wanted.stream()
-                .filter(place -> sources.isSettled(place.id().mirror()))
-                .filter(place -> LeadershipLookup.where(place).stream().noneMatch(unreadable::contains))
+        Set<MirrorPartition> requested = wanted.stream()
+                .filter(partition -> sources.isSettled(partition.id().mirror()))
+                .filter(partition -> LeadershipLookup.where(partition).stream().noneMatch(unreadable::contains))
                 .collect(Collectors.toUnmodifiableSet());
-        if (asked.isEmpty()) {
-            parts.node().schedule(this::lookAgain, LOOK_AGAIN);
+        if (requested.isEmpty()) {
+            parts.node().schedule(this::reconcileAgain, CHECK_AGAIN);
             return;
         }
-        wanted.removeAll(asked);
-        parts.node().then(lookup.find(asked), (found, problem) -> {
+        wanted.removeAll(requested);
+        parts.node().then(lookup.find(requested), (found, problem) -> {
             if (found == null) {
                 LOG.warn("what is recorded cannot be read, tries again: {}", String.valueOf(problem));
-                wanted.addAll(asked);
-                parts.node().schedule(this::lookAgain, LOOK_AGAIN);
+                wanted.addAll(requested);
+                parts.node().schedule(this::reconcileAgain, CHECK_AGAIN);
                 return;
             }
-            looking = false;
-            asked.forEach(place -> begin(place, found.get(place)));
-            look();
+            reconciling = false;
+            requested.forEach(partition -> begin(partition, found.get(partition)));
+            reconcile();
         });
     }
 
-    private void lookAgain() {
-        looking = false;
-        look();
+    private void reconcileAgain() {
+        reconciling = false;
+        reconcile();
     }
 
-    private void begin(MirrorPartition place, LeadershipLookup.@Nullable Found found) {
-        Leadership leadership = led.get(place.partition());
-        MirrorInfo info = mirrors.get(place.id().mirror());
+    private void begin(MirrorPartition partition, LeadershipLookup.@Nullable Found found) {
+        LocalLeadership leadership = led.get(partition.bridgeId());
+        MirrorInfo info = mirrors.get(partition.id().mirror());
         if (stopped || leadership == null || info == null || found == null || found.desired() == null) {
             return;
         }
         if (found.ownedByAnother()) {
-            LOG.info("{}: left alone, the fence belongs to another mirror", place);
+            LOG.info("{}: left alone, the fence belongs to another mirror", partition);
             return;
         }
-        Integer told = acting.put(place, leadership.leaderEpoch());
-        if (told != null && told == leadership.leaderEpoch()) {
+        Integer syncChanged = acting.put(partition, leadership.leaderEpoch());
+        if (syncChanged != null && syncChanged == leadership.leaderEpoch()) {
             // The desired state changed while it was read for the first time: the leadership is not new, the desired
             // state is.
-            shardOf(place.id())
+            shardOf(partition.id())
                     .desired(
-                            place.id(),
-                            new Event.DesiredStateChanged(found.desired(), lookup.settings(info, place.topic())));
+                            partition.id(),
+                            new Event.DesiredStateChanged(found.desired(), lookup.settings(info, partition.topic())));
             return;
         }
         MirrorRuntime runtime = sources.runtime(info.name());
         if (runtime != null) {
-            runtime.follow(List.of(place.topic()));
+            runtime.follow(List.of(partition.topic()));
         }
-        shardOf(place.id())
+        shardOf(partition.id())
                 .gained(
-                        place,
+                        partition,
                         runtime,
                         runtime == null ? SourceView.NONE : runtime.view(),
                         new Event.LeadershipGained(
                                 leadership.leaderEpoch(),
                                 found.desired(),
-                                lookup.settings(info, place.topic()),
+                                lookup.settings(info, partition.topic()),
                                 found.recorded(),
                                 found.fence()));
     }
@@ -346,9 +346,9 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     }
 
     /** Asks what a mirror's source says of a mirror of a partition from here. Thread-safe. */
-    public CompletableFuture<SourcePosition> position(PartitionId partition, String topic) {
-        return sources.of(partition.mirror())
-                .thenCompose(source -> source.position(new MirrorPartition(partition, topic)));
+    public CompletableFuture<SourcePosition> position(PartitionId id, String topic) {
+        return sources.of(id.mirror())
+                .thenCompose(source -> source.position(new MirrorPartition(id, topic)));
     }
 
     /** What all actors do. Thread-safe. */

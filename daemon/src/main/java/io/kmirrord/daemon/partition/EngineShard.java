@@ -47,7 +47,7 @@ final class EngineShard implements AutoCloseable {
 
     private void followLogStarts() {
         actors.forEach((id, actor) -> actor.followLogStart(() -> waiting.getOrDefault(id.mirror(), Map.of())
-                .getOrDefault(actor.place().topic(), 0L)));
+                .getOrDefault(actor.partition().topic(), 0L)));
     }
 
     /**
@@ -55,13 +55,13 @@ final class EngineShard implements AutoCloseable {
      *
      * @param mirror null where its settings cannot be used: the actor can stop, and never copies
      */
-    void gained(MirrorPartition place, @Nullable MirrorRuntime mirror, SourceView view, Event.LeadershipGained event) {
+    void gained(MirrorPartition partition, @Nullable MirrorRuntime mirror, SourceView view, Event.LeadershipGained event) {
         queue.post(() -> {
             MirrorCopies shared = mirror == null ? null : copies(mirror, view);
             PartitionActor actor = actors.computeIfAbsent(
-                    place.id(),
+                    partition.id(),
                     id -> new PartitionActor(
-                            queue, place, shared, effects, parts.metrics(), parts.observer(), parts.nowMs(), random));
+                            queue, partition, shared, effects, parts.metrics(), parts.observer(), parts.nowMs(), random));
             actor.handle(event);
             if (view.answers()) {
                 actor.sourceAnswers();
@@ -92,11 +92,11 @@ final class EngineShard implements AutoCloseable {
     /** The local broker leads partitions no more. */
     void lost(Collection<TopicIdPartition> partitions) {
         queue.post(() -> List.copyOf(actors.values()).stream()
-                .filter(actor -> partitions.contains(actor.place().partition()))
+                .filter(actor -> partitions.contains(actor.partition().bridgeId()))
                 .forEach(actor -> {
                     actor.handle(new Event.LeadershipLost());
                     actor.close();
-                    actors.remove(actor.place().id());
+                    actors.remove(actor.partition().id());
                 }));
     }
 
@@ -109,7 +109,7 @@ final class EngineShard implements AutoCloseable {
         CompletableFuture<Void> dropped = new CompletableFuture<>();
         queue.post(() -> {
             actors.values().removeIf(actor -> {
-                boolean mine = actor.place().id().mirror().equals(mirror);
+                boolean mine = actor.partition().id().mirror().equals(mirror);
                 if (mine) {
                     actor.close();
                 }
@@ -133,7 +133,7 @@ final class EngineShard implements AutoCloseable {
             }
             if (view.answers()) {
                 actors.values().stream()
-                        .filter(actor -> actor.place().id().mirror().equals(mirror))
+                        .filter(actor -> actor.partition().id().mirror().equals(mirror))
                         .forEach(PartitionActor::sourceAnswers);
             }
         });
@@ -145,7 +145,7 @@ final class EngineShard implements AutoCloseable {
      * @param topics that may not be copied into, and why
      * @param settings of topics, see {@link WaitingSettings}
      */
-    void told(String mirror, Map<String, Failure> topics, Map<String, Long> settings) {
+    void syncChanged(String mirror, Map<String, Failure> topics, Map<String, Long> settings) {
         queue.post(() -> {
             waiting.put(mirror, settings);
             blocked.put(mirror, topics);

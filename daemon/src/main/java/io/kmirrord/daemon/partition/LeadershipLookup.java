@@ -49,44 +49,44 @@ final class LeadershipLookup {
      * Asks the bridge for the fences and then reads the state topic to its end: in this order, since the fence is the stronger
      * of the two, and what led to a fence was written before it.
      */
-    CompletableFuture<Map<MirrorPartition, Found>> find(Set<MirrorPartition> places) {
-        List<TopicIdPartition> partitions =
-                places.stream().map(MirrorPartition::partition).distinct().toList();
+    CompletableFuture<Map<MirrorPartition, Found>> find(Set<MirrorPartition> partitions) {
+        List<TopicIdPartition> ids =
+                partitions.stream().map(MirrorPartition::bridgeId).distinct().toList();
         Set<Integer> where = new HashSet<>();
-        places.forEach(place -> where.addAll(where(place)));
+        partitions.forEach(partition -> where.addAll(where(partition)));
         return parts.bridge()
-                .send(new Request.Describe(partitions), Response.Description.class)
-                .thenCompose(description -> parts.topic().readToEnd(where, view -> join(places, view, description)));
+                .send(new Request.Describe(ids), Response.Description.class)
+                .thenCompose(description -> parts.topic().readToEnd(where, view -> join(partitions, view, description)));
     }
 
     /** Partitions of the state topic that hold what is known of a partition. */
-    static Set<Integer> where(MirrorPartition place) {
-        return new HashSet<>(List.of(StatePartitions.of(place.id().mirror()), StatePartitions.of(place.id())));
+    static Set<Integer> where(MirrorPartition partition) {
+        return new HashSet<>(List.of(StatePartitions.of(partition.id().mirror()), StatePartitions.of(partition.id())));
     }
 
     private Map<MirrorPartition, Found> join(
-            Set<MirrorPartition> places, StateView view, Response.Description description) {
+            Set<MirrorPartition> partitions, StateView view, Response.Description description) {
         compacted.described(description);
         Map<MirrorPartition, Found> found = new HashMap<>();
-        for (MirrorPartition place : places) {
+        for (MirrorPartition partition : partitions) {
             DesiredState desired =
-                    view.desired(place.id().mirror(), place.topic()).orElse(null);
-            Fence fence = description.fences().get(place.id().topicId());
-            Recorded recorded = view.partition(place.id()).orElse(null);
-            if (fence == null || fence.mirror().equals(place.id().mirror())) {
-                FenceSeen seen = fence == null ? null : seen(fence, place.id().partition());
-                found.put(place, new Found(desired, recorded, seen, false));
+                    view.desired(partition.id().mirror(), partition.topic()).orElse(null);
+            Fence fence = description.fences().get(partition.id().topicId());
+            Recorded recorded = view.partition(partition.id()).orElse(null);
+            if (fence == null || fence.mirror().equals(partition.id().mirror())) {
+                FenceSeen seen = fence == null ? null : seen(fence, partition.id().partition());
+                found.put(partition, new Found(desired, recorded, seen, false));
             } else {
                 boolean newer = desired == null || fence.generation() >= desired.generation();
-                found.put(place, new Found(desired, recorded, null, newer));
+                found.put(partition, new Found(desired, recorded, null, newer));
             }
         }
         return found;
     }
 
-    private static FenceSeen seen(Fence fence, int partition) {
+    private static FenceSeen seen(Fence fence, int index) {
         return new FenceSeen(
-                fence.generation(), FencePhase.valueOf(fence.phaseOf(partition).name()), fence.stopEpoch());
+                fence.generation(), FencePhase.valueOf(fence.phaseOf(index).name()), fence.stopEpoch());
     }
 
     /** What decisions about a topic read. */

@@ -16,7 +16,7 @@ final class LogStartWatch {
      * @param settingSinceMs when the newest setting of the source that keeps less, and waits here, was first seen; 0 for none
      * @param delayMs see {@link FollowedStart#next}
      */
-    FollowedStart look(Progress progress, Memory memory, LongSupplier settingSinceMs, long delayMs, long nowMs) {
+    FollowedStart check(Progress progress, Memory memory, LongSupplier settingSinceMs, long delayMs, long nowMs) {
         long there = progress.sourceLogStart();
         long end = progress.sourceHighWatermark();
         if (there < 0 || end < 0) {

@@ -22,7 +22,7 @@ public record MirrorPartition(PartitionId id, String topic) {
     }
 
     /** Its name for the bridge. */
-    public TopicIdPartition partition() {
+    public TopicIdPartition bridgeId() {
         return new TopicIdPartition(id.topicId(), id.partition());
     }
 

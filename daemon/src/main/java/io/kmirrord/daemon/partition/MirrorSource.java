@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.bridge.wire.TopicIds;
-import io.kmirrord.daemon.source.Failures;
+import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.source.SourceTopic;
@@ -73,23 +73,23 @@ final class MirrorSource {
      *
      * @return fails with {@link EffectFailure} when the topic is not there, has another id, or the cluster is another
      */
-    CompletableFuture<SourceTopic> topic(MirrorPartition place) {
-        Failure blocked = blocked(place.topic());
+    CompletableFuture<SourceTopic> topic(MirrorPartition partition) {
+        Failure blocked = blocked(partition.topic());
         if (blocked != null) {
             return CompletableFuture.failedFuture(new EffectFailure(blocked.code(), blocked.detail()));
         }
-        return client.metadata(TopicSelection.names(place.topic())).thenApply(answer -> {
+        return client.metadata(TopicSelection.names(partition.topic())).thenApply(answer -> {
             SourceView view = SourceViews.once(answer);
-            SourceTopic topic = view.topics().get(place.topic());
+            SourceTopic topic = view.topics().get(partition.topic());
             if (topic == null) {
-                throw new CompletionException(missing(place, view.unavailable().get(place.topic())));
+                throw new CompletionException(missing(partition, view.unavailable().get(partition.topic())));
             }
-            if (!topic.id().equals(place.id().topicId())) {
+            if (!topic.id().equals(partition.id().topicId())) {
                 throw new CompletionException(new EffectFailure(
                         FailureCode.SOURCE_TOPIC_RECREATED,
-                        "topic '" + place.topic() + "' has id " + TopicIds.toText(topic.id())
+                        "topic '" + partition.topic() + "' has id " + TopicIds.toText(topic.id())
                                 + " at the source; expected: "
-                                + TopicIds.toText(place.id().topicId())));
+                                + TopicIds.toText(partition.id().topicId())));
             }
             return topic;
         });
@@ -103,29 +103,29 @@ final class MirrorSource {
     }
 
     /** One broker's denial is not believed at once: the watcher finds out whether the topic is gone. */
-    private static EffectFailure missing(MirrorPartition place, @Nullable Failure told) {
-        return told == null || told.code() == FailureCode.SOURCE_TOPIC_DELETED
+    private static EffectFailure missing(MirrorPartition partition, @Nullable Failure reported) {
+        return reported == null || reported.code() == FailureCode.SOURCE_TOPIC_DELETED
                 ? new EffectFailure(
                         FailureCode.SOURCE_UNREACHABLE,
-                        "the source does not know topic '" + place.topic() + "', or may not tell")
-                : new EffectFailure(told.code(), told.detail());
+                        "the source does not know topic '" + partition.topic() + "', or may not tell")
+                : new EffectFailure(reported.code(), reported.detail());
     }
 
     /** The first batch that ends at or above an offset, empty if there is none. */
-    CompletableFuture<Optional<BatchHeader>> batchAt(MirrorPartition place, SourceTopic topic, long offset) {
-        SourceTopic.Partition partition;
+    CompletableFuture<Optional<BatchHeader>> batchAt(MirrorPartition partition, SourceTopic topic, long offset) {
+        SourceTopic.Partition atSource;
         try {
-            partition = SourceEffects.partition(topic, place);
+            atSource = SourceEffects.partition(topic, partition);
         } catch (CompletionException e) {
             return CompletableFuture.failedFuture(e);
         }
         FetchPosition position = new FetchPosition(
-                new TopicIdPartition(topic.idThere(), SourceEffects.name(place)),
+                new TopicIdPartition(topic.idThere(), SourceEffects.name(partition)),
                 offset,
-                partition.epoch(),
+                atSource.epoch(),
                 -1,
                 ONE_BATCH.maxBytes());
-        FetchSession session = client.openSession(partition.leaderId(), ONE_BATCH);
+        FetchSession session = client.openSession(atSource.leaderId(), ONE_BATCH);
         return session.fetch(List.of(position), List.of())
                 .thenApply(result -> first(result, offset))
                 .whenComplete((batch, problem) -> session.close());
@@ -137,7 +137,7 @@ final class MirrorSource {
                 if (fetched.error() == Errors.OFFSET_OUT_OF_RANGE) {
                     return Optional.empty();
                 }
-                if (Failures.ofSource(fetched.error()) == FailureCode.SOURCE_UNAUTHORIZED) {
+                if (PartitionFailures.ofSource(fetched.error()) == FailureCode.SOURCE_UNAUTHORIZED) {
                     // As the source said it: a copy that compares its tail has to tell it from an error that passes.
                     throw WireException.found(fetched.error(), "the source answers " + fetched.error());
                 }
@@ -156,8 +156,8 @@ final class MirrorSource {
     }
 
     /** Reads from the source's state topic how far a mirror there has copied this partition from our cluster. */
-    CompletableFuture<SourcePosition> position(MirrorPartition place) {
-        return positions.of(client, place);
+    CompletableFuture<SourcePosition> position(MirrorPartition partition) {
+        return positions.of(client, partition);
     }
 
     /** By which mirrors the source has topics, by topic; those that it has of its own are left out. */

@@ -23,12 +23,12 @@ public final class NodeWatch implements BridgeClient.WatchListener {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
 
     private final EventQueue queue;
-    private final Consumer<List<Leadership>> listener;
-    private final Map<TopicIdPartition, Leadership> led = new HashMap<>();
+    private final Consumer<List<LocalLeadership>> listener;
+    private final Map<TopicIdPartition, LocalLeadership> led = new HashMap<>();
     private volatile boolean connected;
 
     /** @param listener takes the leaderships that changed, each partition once; called on the queue */
-    public NodeWatch(EventQueue queue, Consumer<List<Leadership>> listener) {
+    public NodeWatch(EventQueue queue, Consumer<List<LocalLeadership>> listener) {
         this.queue = queue;
         this.listener = listener;
     }
@@ -48,18 +48,18 @@ public final class NodeWatch implements BridgeClient.WatchListener {
             connected = true;
             LOG.info("bridge connected; the node holds metadata up to offset {}", update.metadataOffset());
         }
-        Map<TopicIdPartition, Leadership> changes = new HashMap<>();
+        Map<TopicIdPartition, LocalLeadership> changes = new HashMap<>();
         if (update.snapshot()) {
             Set<TopicIdPartition> gone = new HashSet<>(led.keySet());
             update.changed().forEach(replica -> gone.remove(replica.partition()));
             gone.forEach(partition -> changes.put(partition, lost(partition)));
         }
         for (Response.LocalReplica replica : update.changed()) {
-            int epoch = replica.leader() ? replica.leaderEpoch() : Leadership.NOT_LED;
-            changes.put(replica.partition(), new Leadership(replica.partition(), replica.topicName(), epoch));
+            int epoch = replica.leader() ? replica.leaderEpoch() : LocalLeadership.NOT_LED;
+            changes.put(replica.partition(), new LocalLeadership(replica.partition(), replica.topicName(), epoch));
         }
         update.removed().forEach(partition -> changes.put(partition, lost(partition)));
-        tell(changes);
+        report(changes);
     }
 
     /** Whether the stream stands. Thread-safe. */
@@ -67,9 +67,9 @@ public final class NodeWatch implements BridgeClient.WatchListener {
         return connected;
     }
 
-    private Leadership lost(TopicIdPartition partition) {
-        Leadership known = led.get(partition);
-        return new Leadership(partition, known == null ? "" : known.topic(), Leadership.NOT_LED);
+    private LocalLeadership lost(TopicIdPartition partition) {
+        LocalLeadership known = led.get(partition);
+        return new LocalLeadership(partition, known == null ? "" : known.topic(), LocalLeadership.NOT_LED);
     }
 
     private void disconnected() {
@@ -77,15 +77,15 @@ public final class NodeWatch implements BridgeClient.WatchListener {
             connected = false;
             LOG.warn("bridge connection lost; connects again for ever");
         }
-        Map<TopicIdPartition, Leadership> changes = new HashMap<>();
+        Map<TopicIdPartition, LocalLeadership> changes = new HashMap<>();
         led.keySet().forEach(partition -> changes.put(partition, lost(partition)));
-        tell(changes);
+        report(changes);
     }
 
-    private void tell(Map<TopicIdPartition, Leadership> changes) {
-        List<Leadership> news = new ArrayList<>();
+    private void report(Map<TopicIdPartition, LocalLeadership> changes) {
+        List<LocalLeadership> news = new ArrayList<>();
         changes.forEach((partition, now) -> {
-            if (now.leaderEpoch() == Leadership.NOT_LED) {
+            if (now.leaderEpoch() == LocalLeadership.NOT_LED) {
                 if (led.remove(partition) != null) {
                     news.add(now);
                 }

@@ -8,7 +8,7 @@ import io.kmirrord.daemon.replication.CopyRunner;
 import io.kmirrord.daemon.replication.MirrorCopies;
 import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.daemon.shard.EventQueue;
-import io.kmirrord.daemon.source.Failures;
+import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.statemachine.Core;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
@@ -47,21 +47,21 @@ final class PartitionActor {
             FailureCode.SOURCE_UNAUTHENTICATED);
 
     private final EventQueue queue;
-    private final MirrorPartition place;
+    private final MirrorPartition partition;
     private final @Nullable MirrorCopies copies;
     private final Effects effects;
     private final EngineMetrics metrics;
     private final LongSupplier nowMs;
     private final RandomGenerator random;
-    private final EffectLine line;
+    private final EffectQueue line;
     private PartitionState state;
     private @Nullable CopyRunner copy;
     /** Completes when the copy before this one appends no more. */
     private CompletableFuture<Void> copyStopped = CompletableFuture.completedFuture(null);
 
     private long copyTurn;
-    private long toldMs;
-    private boolean toldLevel;
+    private long reportedMs;
+    private boolean reportedLevel;
     /** How long a tombstone lasts at the source, as far as it was asked since the copy was level; 0 if not. */
     private long tombstonesMs;
 
@@ -77,7 +77,7 @@ final class PartitionActor {
      */
     PartitionActor(
             EventQueue queue,
-            MirrorPartition place,
+            MirrorPartition partition,
             @Nullable MirrorCopies copies,
             Effects effects,
             EngineMetrics metrics,
@@ -85,18 +85,18 @@ final class PartitionActor {
             LongSupplier nowMs,
             RandomGenerator random) {
         this.queue = queue;
-        this.place = place;
+        this.partition = partition;
         this.copies = copies;
         this.effects = effects;
         this.metrics = metrics;
         this.nowMs = nowMs;
         this.random = random;
-        state = new PartitionState.Unknown(place.id());
-        line = new EffectLine(queue, this::run, PartitionActor::failure, this::handle, place, observer);
+        state = new PartitionState.Unknown(partition.id());
+        line = new EffectQueue(queue, this::run, PartitionActor::failure, this::handle, partition, observer);
     }
 
-    MirrorPartition place() {
-        return place;
+    MirrorPartition partition() {
+        return partition;
     }
 
     /** Takes one event. */
@@ -130,18 +130,18 @@ final class PartitionActor {
         StateName before = state.name();
         StateName after = step.next().name();
         if (step.outcome() == Step.Outcome.REJECT) {
-            LOG.error("{} {}: {}; this is a defect of kmirrord, please report it", place, before, step.reason());
+            LOG.error("{} {}: {}; this is a defect of kmirrord, please report it", partition, before, step.reason());
         } else if (before == after || step.outcome() == Step.Outcome.IGNORE) {
-            LOG.debug("{} {}: {} ({})", place, after, step.reason(), event);
+            LOG.debug("{} {}: {} ({})", partition, after, step.reason(), event);
         } else if (after == StateName.FAILED) {
-            LOG.error("{} {} -> {}: {}", place, before, after, step.reason());
+            LOG.error("{} {} -> {}: {}", partition, before, after, step.reason());
         } else {
-            LOG.info("{} {} -> {}: {}", place, before, after, step.reason());
+            LOG.info("{} {} -> {}: {}", partition, before, after, step.reason());
         }
     }
 
     private CompletableFuture<Optional<Event>> run(Effect effect) {
-        LOG.debug("{} {}", place, effect);
+        LOG.debug("{} {}", partition, effect);
         if (effect instanceof Effect.StartFetcher start) {
             return start(start);
         }
@@ -153,19 +153,19 @@ final class PartitionActor {
             return done();
         }
         if (effect instanceof Effect.ReportFailure report) {
-            metrics.failed(place.id().mirror(), report.failure().code());
+            metrics.failed(partition.id().mirror(), report.failure().code());
             return done();
         }
         if (effect instanceof Effect.ReportGap gap) {
             LOG.error(
                     "{} gap: offsets {} to {} were removed at the source before they were copied",
-                    place,
+                    partition,
                     gap.fromOffset(),
                     gap.toOffset());
-            metrics.gap(place.id().mirror(), gap.toOffset() - gap.fromOffset());
+            metrics.gap(partition.id().mirror(), gap.toOffset() - gap.fromOffset());
             return done();
         }
-        return effects.run(place, effect);
+        return effects.run(partition, effect);
     }
 
     private static CompletableFuture<Optional<Event>> done() {
@@ -176,7 +176,7 @@ final class PartitionActor {
         MirrorCopies all = copies;
         if (all == null) {
             // Asked only for the reason that it fails with.
-            return effects.confirmTopic(place).thenApply(nothing -> Optional.empty());
+            return effects.confirmTopic(partition).thenApply(nothing -> Optional.empty());
         }
         // A copy that runs already goes on from another offset, as behind a gap: its appends end first.
         CompletableFuture<Void> before = stopCopy();
@@ -190,9 +190,9 @@ final class PartitionActor {
             String cluster = state instanceof PartitionState.Led led
                     ? led.core().memory().sourceClusterId()
                     : null;
-            toldMs = 0;
+            reportedMs = 0;
             copy = all.start(
-                    new CopyRunner.Target(place.ref(id), place.partition(), place.topic(), id.leaderEpoch(), cluster),
+                    new CopyRunner.Target(partition.ref(id), partition.bridgeId(), partition.topic(), id.leaderEpoch(), cluster),
                     this::tombstonesMayBeGone,
                     report -> reported(start, report));
             return Optional.empty();
@@ -218,7 +218,7 @@ final class PartitionActor {
             progressed(id, progressed);
         } else if (report instanceof CopyReport.TombstonesMissed missed) {
             long mine = copyTurn;
-            queue.then(effects.tombstonesLastMs(place), (lastMs, problem) -> {
+            queue.then(effects.tombstonesLastMs(partition), (lastMs, problem) -> {
                 if (mine == copyTurn) {
                     tombstonesMissed(start, missed.offset(), lastMs, problem);
                 }
@@ -227,7 +227,7 @@ final class PartitionActor {
             handle(new Event.SourceEpochSeen(id, seen.sourceLeaderEpoch()));
         } else if (report instanceof CopyReport.Diverged diverged) {
             queue.then(
-                    effects.confirmTopic(place),
+                    effects.confirmTopic(partition),
                     (nothing, problem) -> handle(
                             problem == null
                                     ? new Event.SourceDiverged(id, diverged.divergence(), diverged.detail())
@@ -244,11 +244,11 @@ final class PartitionActor {
         if (progressed.level()) {
             tombstonesMs = 0;
         }
-        boolean becameLevel = progressed.level() && !toldLevel;
+        boolean becameLevel = progressed.level() && !reportedLevel;
         long every = progressed.level() ? LEVEL_EVERY_MS : PROGRESS_EVERY_MS;
-        if (becameLevel || now - toldMs >= every) {
-            toldMs = now;
-            toldLevel = progressed.level();
+        if (becameLevel || now - reportedMs >= every) {
+            reportedMs = now;
+            reportedLevel = progressed.level();
             handle(new Event.FetchProgressed(id, progressed.end(), progressed.level()));
         }
     }
@@ -278,7 +278,7 @@ final class PartitionActor {
     }
 
     private static Failure failure(Throwable problem) {
-        Failure failure = problem instanceof EffectFailure known ? known.failure() : Failures.of(problem);
+        Failure failure = problem instanceof EffectFailure known ? known.failure() : PartitionFailures.of(problem);
         if (failure.code() == FailureCode.UNEXPECTED) {
             LOG.warn("an effect failed in a way that has no code", problem);
         }
@@ -297,7 +297,7 @@ final class PartitionActor {
             return;
         }
         Core core = mirroring.core();
-        FollowedStart followed = logStart.look(
+        FollowedStart followed = logStart.check(
                 progress, core.memory(), settingSinceMs, core.settings().shrinkDelayMs(), nowMs.getAsLong());
         if (followed.mayStartAt() > progress.mayStartAt()) {
             present.allowLogStart(followed.mayStartAt());
@@ -330,7 +330,7 @@ final class PartitionActor {
         String doing = effect == null ? "" : effect.getClass().getSimpleName();
         MirrorCopies source = state.name() == StateName.STOPPED ? null : copies;
         return new ActorStatus(
-                place,
+                partition,
                 state,
                 progress,
                 present == null ? null : present.phase(),

@@ -39,17 +39,17 @@ final class Salvage {
     }
 
     /** How many bytes a cut removes. */
-    CompletableFuture<Long> measure(MirrorPartition place, long from) {
-        return measure(place, from, 0);
+    CompletableFuture<Long> measure(MirrorPartition partition, long from) {
+        return measure(partition, from, 0);
     }
 
-    private CompletableFuture<Long> measure(MirrorPartition place, long from, long counted) {
-        return local.read(place, from, READ_BYTES).thenCompose(records -> {
+    private CompletableFuture<Long> measure(MirrorPartition partition, long from, long counted) {
+        return local.read(partition, from, READ_BYTES).thenCompose(records -> {
             long bytes = counted + records.records().remaining();
-            long next = nextOffset(place, records, headers(records), from);
+            long next = nextOffset(partition, records, headers(records), from);
             return next >= records.logEndOffset()
                     ? CompletableFuture.completedFuture(bytes)
-                    : measure(place, next, bytes);
+                    : measure(partition, next, bytes);
         });
     }
 
@@ -65,11 +65,11 @@ final class Salvage {
      *
      * @return fails with {@link EffectFailure} SALVAGE_FAILED, and then nothing of it stays on the disk
      */
-    CompletableFuture<Saved> save(MirrorPartition place, Effect.Salvage effect, @Nullable String sourceClusterId) {
+    CompletableFuture<Saved> save(MirrorPartition partition, Effect.Salvage effect, @Nullable String sourceClusterId) {
         SalvageSubject subject = new SalvageSubject(
-                place.id(), place.topic(), effect.id(), effect.reason(), sourceClusterId, effect.fromOffset());
+                partition.id(), partition.topic(), effect.id(), effect.reason(), sourceClusterId, effect.fromOffset());
         return CompletableFuture.supplyAsync(() -> open(subject, effect.bytes()), io)
-                .thenCompose(draft -> copy(place, draft, effect.fromOffset())
+                .thenCompose(draft -> copy(partition, draft, effect.fromOffset())
                         .thenApplyAsync(end -> seal(draft, end), io)
                         .whenCompleteAsync((saved, problem) -> draft.close(), io));
     }
@@ -89,14 +89,14 @@ final class Salvage {
     }
 
     /** Completes with the offset after the last batch. */
-    private CompletableFuture<Long> copy(MirrorPartition place, SalvageDraft draft, long from) {
-        return local.read(place, from, READ_BYTES).thenCompose(records -> {
+    private CompletableFuture<Long> copy(MirrorPartition partition, SalvageDraft draft, long from) {
+        return local.read(partition, from, READ_BYTES).thenCompose(records -> {
             List<BatchHeader> headers = headers(records);
-            long next = nextOffset(place, records, headers, from);
+            long next = nextOffset(partition, records, headers, from);
             return CompletableFuture.runAsync(() -> append(draft, records, headers), io)
                     .thenCompose(nothing -> next >= records.logEndOffset()
                             ? CompletableFuture.completedFuture(records.logEndOffset())
-                            : copy(place, draft, next));
+                            : copy(partition, draft, next));
         });
     }
 
@@ -106,12 +106,12 @@ final class Salvage {
 
     /** Offset after the last batch of an answer. An answer without progress must not pass for the end of the log. */
     private static long nextOffset(
-            MirrorPartition place, Response.Records records, List<BatchHeader> headers, long from) {
+            MirrorPartition partition, Response.Records records, List<BatchHeader> headers, long from) {
         long next = headers.isEmpty() ? from : headers.get(headers.size() - 1).nextOffset();
         if (next <= from && from < records.logEndOffset()) {
             throw new CompletionException(new EffectFailure(
                     FailureCode.SALVAGE_FAILED,
-                    place + " ends at " + records.logEndOffset() + ", but nothing can be read from " + from
+                    partition + " ends at " + records.logEndOffset() + ", but nothing can be read from " + from
                             + " on; check the broker's disk"));
         }
         return next;

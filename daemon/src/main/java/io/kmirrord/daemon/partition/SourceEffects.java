@@ -5,7 +5,7 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.replication.BatchRange;
 import io.kmirrord.daemon.replication.Blockers;
 import io.kmirrord.daemon.replication.LastBatch;
-import io.kmirrord.daemon.source.Failures;
+import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
@@ -49,27 +49,27 @@ final class SourceEffects {
     }
 
     /** Fails where this host has no source for the mirror, or may not take the topic from it. Asks nobody. */
-    CompletableFuture<Void> requireAllowed(MirrorPartition place) {
-        return source(place).thenAccept(source -> {
-            Failure blocked = source.blocked(place.topic());
+    CompletableFuture<Void> requireAllowed(MirrorPartition partition) {
+        return source(partition).thenAccept(source -> {
+            Failure blocked = source.blocked(partition.topic());
             if (blocked != null) {
                 throw new CompletionException(new EffectFailure(blocked.code(), blocked.detail()));
             }
         });
     }
 
-    CompletableFuture<Event> position(MirrorPartition place, Effect.ReadSourcePosition effect) {
-        return source(place)
-                .thenCompose(source -> source.topic(place).thenCompose(topic -> {
-                    SourceTopic.Partition partition = partition(topic, place);
-                    return source.position(place)
+    CompletableFuture<Event> position(MirrorPartition partition, Effect.ReadSourcePosition effect) {
+        return source(partition)
+                .thenCompose(source -> source.topic(partition).thenCompose(topic -> {
+                    SourceTopic.Partition atSource = partition(topic, partition);
+                    return source.position(partition)
                             .thenCombine(
-                                    range(source, name(place), partition.epoch()),
+                                    range(source, name(partition), atSource.epoch()),
                                     (position, range) -> new Event.PositionRead(
                                             effect.id(),
                                             position,
                                             source.clusterId(),
-                                            partition.epoch(),
+                                            atSource.epoch(),
                                             range.start(),
                                             range.end()));
                 }));
@@ -88,17 +88,17 @@ final class SourceEffects {
      *
      * @throws CompletionException of an {@link EffectFailure}
      */
-    static SourceTopic.Partition partition(SourceTopic topic, MirrorPartition place) {
-        SourceTopic.Partition partition = topic.partitions().get(place.id().partition());
-        if (partition == null) {
+    static SourceTopic.Partition partition(SourceTopic topic, MirrorPartition partition) {
+        SourceTopic.Partition atSource = topic.partitions().get(partition.id().partition());
+        if (atSource == null) {
             Failure missing = Blockers.missingPartition(topic);
             throw new CompletionException(new EffectFailure(missing.code(), missing.detail()));
         }
-        if (partition.leaderId() < 0) {
+        if (atSource.leaderId() < 0) {
             throw new CompletionException(
-                    new EffectFailure(FailureCode.SOURCE_UNREACHABLE, "the source has no leader for " + name(place)));
+                    new EffectFailure(FailureCode.SOURCE_UNREACHABLE, "the source has no leader for " + name(partition)));
         }
-        return partition;
+        return atSource;
     }
 
     private static CompletableFuture<Long> earliest(MirrorSource source, TopicPartition name, int epoch) {
@@ -131,34 +131,34 @@ final class SourceEffects {
      * the topic is another.
      */
     static EffectFailure refused(Errors error, String text) {
-        FailureCode code = Failures.ofSource(error);
+        FailureCode code = PartitionFailures.ofSource(error);
         return new EffectFailure(
                 code == FailureCode.SOURCE_TOPIC_RECREATED ? FailureCode.SOURCE_UNREACHABLE : code, text);
     }
 
     /** Id of the source's cluster as far as it is known; never fails, and does not wait for the source. */
-    CompletableFuture<Optional<String>> clusterId(MirrorPartition place) {
-        return source(place)
+    CompletableFuture<Optional<String>> clusterId(MirrorPartition partition) {
+        return source(partition)
                 .handle((source, problem) ->
                         source == null || source.clusterId().isEmpty()
                                 ? Optional.empty()
                                 : Optional.of(source.clusterId()));
     }
 
-    private CompletableFuture<MirrorSource> source(MirrorPartition place) {
-        return sources.apply(place.id().mirror());
+    private CompletableFuture<MirrorSource> source(MirrorPartition partition) {
+        return sources.apply(partition.id().mirror());
     }
 
-    CompletableFuture<Event> epochEnd(MirrorPartition place, Effect.AskSourceEpoch effect) {
-        return source(place)
+    CompletableFuture<Event> epochEnd(MirrorPartition partition, Effect.AskSourceEpoch effect) {
+        return source(partition)
                 .thenCompose(
-                        source -> source.topic(place).thenCompose(topic -> epochEnd(source, topic, place, effect)));
+                        source -> source.topic(partition).thenCompose(topic -> epochEnd(source, topic, partition, effect)));
     }
 
     private static CompletableFuture<Event> epochEnd(
-            MirrorSource source, SourceTopic topic, MirrorPartition place, Effect.AskSourceEpoch effect) {
-        TopicPartition name = name(place);
-        EpochQuery query = new EpochQuery(partition(topic, place).epoch(), effect.epoch());
+            MirrorSource source, SourceTopic topic, MirrorPartition partition, Effect.AskSourceEpoch effect) {
+        TopicPartition name = name(partition);
+        EpochQuery query = new EpochQuery(partition(topic, partition).epoch(), effect.epoch());
         return source.client().endOffsetsForEpoch(Map.of(name, query)).thenApply(answers -> {
             EpochEnd end = answers.get(name);
             check(end == null ? Errors.UNKNOWN_SERVER_ERROR : end.error(), "end of epoch " + effect.epoch());
@@ -169,20 +169,20 @@ final class SourceEffects {
     }
 
     /** The epoch of what follows a cut: of the first source batch there, without one the source's leader epoch. */
-    CompletableFuture<Integer> nextEpoch(MirrorPartition place, long offset) {
-        return source(place)
-                .thenCompose(source -> source.topic(place).thenCompose(topic -> {
-                    SourceTopic.Partition partition = partition(topic, place);
-                    return earliest(source, name(place), partition.epoch())
-                            .thenCompose(start -> source.batchAt(place, topic, Math.max(offset, start)))
+    CompletableFuture<Integer> nextEpoch(MirrorPartition partition, long offset) {
+        return source(partition)
+                .thenCompose(source -> source.topic(partition).thenCompose(topic -> {
+                    SourceTopic.Partition atSource = partition(topic, partition);
+                    return earliest(source, name(partition), atSource.epoch())
+                            .thenCompose(start -> source.batchAt(partition, topic, Math.max(offset, start)))
                             .thenApply(
-                                    batch -> batch.map(BatchHeader::leaderEpoch).orElse(partition.epoch()));
+                                    batch -> batch.map(BatchHeader::leaderEpoch).orElse(atSource.epoch()));
                 }));
     }
 
-    CompletableFuture<Event> compareTail(MirrorPartition place, Effect.CompareTail effect) {
-        return local.describe(place.partition())
-                .thenCompose(log -> compareAt(place, log, Math.min(effect.end(), log.logEndOffset()) - 1))
+    CompletableFuture<Event> compareTail(MirrorPartition partition, Effect.CompareTail effect) {
+        return local.describe(partition.bridgeId())
+                .thenCompose(log -> compareAt(partition, log, Math.min(effect.end(), log.logEndOffset()) - 1))
                 .thenApply(compared -> new Event.TailCompared(effect.id(), below(effect.end(), compared)));
     }
 
@@ -193,8 +193,8 @@ final class SourceEffects {
     }
 
     /** The last local batch against the source's at the same offset (F15). */
-    CompletableFuture<LastBatch> lastBatch(MirrorPartition place) {
-        return local.describe(place.partition()).thenCompose(log -> compareAt(place, log, log.logEndOffset() - 1));
+    CompletableFuture<LastBatch> lastBatch(MirrorPartition partition) {
+        return local.describe(partition.bridgeId()).thenCompose(log -> compareAt(partition, log, log.logEndOffset() - 1));
     }
 
     /**
@@ -202,16 +202,16 @@ final class SourceEffects {
      * anew looks like one that lost its data. Where it has no id, the first batch that both may hold tells: the first one here
      * that the source has not removed.
      */
-    CompletableFuture<Void> confirmTopic(MirrorPartition place) {
-        return source(place)
-                .thenCompose(source -> source.topic(place).thenCompose(topic -> {
+    CompletableFuture<Void> confirmTopic(MirrorPartition partition) {
+        return source(partition)
+                .thenCompose(source -> source.topic(partition).thenCompose(topic -> {
                     if (topic.kafkaId()) {
                         return CompletableFuture.completedFuture(null);
                     }
-                    int epoch = partition(topic, place).epoch();
-                    return earliest(source, name(place), epoch)
-                            .thenCompose(start -> local.describe(place.partition())
-                                    .thenCompose(log -> compareAt(place, log, Math.max(start, log.logStartOffset()))))
+                    int epoch = partition(topic, partition).epoch();
+                    return earliest(source, name(partition), epoch)
+                            .thenCompose(start -> local.describe(partition.bridgeId())
+                                    .thenCompose(log -> compareAt(partition, log, Math.max(start, log.logStartOffset()))))
                             .thenAccept(SourceEffects::requireSame);
                 }));
     }
@@ -227,23 +227,23 @@ final class SourceEffects {
 
     /** The local batch that holds an offset against the source's. */
     private CompletableFuture<LastBatch> compareAt(
-            MirrorPartition place, Response.PartitionDescription log, long offset) {
+            MirrorPartition partition, Response.PartitionDescription log, long offset) {
         boolean compacted = log.compacted();
         if (offset < log.logStartOffset() || offset >= log.logEndOffset()) {
             return CompletableFuture.completedFuture(new LastBatch(Tail.ABSENT, null, compacted));
         }
-        return local.read(place, offset, COMPARE_BYTES).thenCompose(records -> {
+        return local.read(partition, offset, COMPARE_BYTES).thenCompose(records -> {
             List<BatchHeader> headers = RecordBatches.headers(Unpooled.wrappedBuffer(records.records()));
             return headers.isEmpty()
                     ? CompletableFuture.completedFuture(new LastBatch(Tail.ABSENT, null, compacted))
-                    : compare(place, offset, headers.get(0), compacted);
+                    : compare(partition, offset, headers.get(0), compacted);
         });
     }
 
     private CompletableFuture<LastBatch> compare(
-            MirrorPartition place, long offset, BatchHeader ours, boolean compacted) {
-        return source(place)
-                .thenCompose(source -> source.topic(place).thenCompose(topic -> source.batchAt(place, topic, offset)))
+            MirrorPartition partition, long offset, BatchHeader ours, boolean compacted) {
+        return source(partition)
+                .thenCompose(source -> source.topic(partition).thenCompose(topic -> source.batchAt(partition, topic, offset)))
                 .thenApply(theirs -> new LastBatch(
                         theirs.map(batch -> LastBatch.compare(ours, batch, compacted))
                                 .orElse(Tail.ABSENT),
@@ -255,10 +255,10 @@ final class SourceEffects {
      * Asks the source how long a tombstone of the topic lasts: its {@code delete.retention.ms} there, Kafka's default where our
      * principal may not know it; for ever where the topic is not compacted.
      */
-    CompletableFuture<Long> tombstonesLastMs(MirrorPartition place) {
-        return source(place)
-                .thenCompose(source -> source.admin().configs().read(Set.of(place.topic())))
-                .thenApply(answers -> tombstonesLastMs(answers.get(place.topic())));
+    CompletableFuture<Long> tombstonesLastMs(MirrorPartition partition) {
+        return source(partition)
+                .thenCompose(source -> source.admin().configs().read(Set.of(partition.topic())))
+                .thenApply(answers -> tombstonesLastMs(answers.get(partition.topic())));
     }
 
     static long tombstonesLastMs(@Nullable ConfigAnswer answer) {
@@ -275,7 +275,7 @@ final class SourceEffects {
         return value == null || !value.matches("[0-9]{1,18}") ? DEFAULT_TOMBSTONES_MS : Long.parseLong(value);
     }
 
-    static TopicPartition name(MirrorPartition place) {
-        return new TopicPartition(place.topic(), place.id().partition());
+    static TopicPartition name(MirrorPartition partition) {
+        return new TopicPartition(partition.topic(), partition.id().partition());
     }
 }

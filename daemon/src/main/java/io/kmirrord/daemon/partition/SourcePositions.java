@@ -49,11 +49,11 @@ final class SourcePositions implements AutoCloseable {
         this.ownClusterId = ownClusterId;
     }
 
-    CompletableFuture<SourcePosition> of(WireClient client, MirrorPartition place) {
+    CompletableFuture<SourcePosition> of(WireClient client, MirrorPartition partition) {
         return ask(
                 client,
                 SourcePosition.Absent::new,
-                view -> ReverseMirrors.judge(view, ownClusterId, place.topic(), place.id()),
+                view -> ReverseMirrors.judge(view, ownClusterId, partition.topic(), partition.id()),
                 SourcePosition.Unreadable::new);
     }
 

@@ -39,31 +39,31 @@ final class StateEffects {
      * Writes a state until it is acknowledged. Never completes when that cannot be any more (fenced, lost, closed): the daemon
      * stops acting then, and what waits here is abandoned.
      */
-    CompletableFuture<Optional<Event>> persist(MirrorPartition place, Effect.PersistState effect) {
+    CompletableFuture<Optional<Event>> persist(MirrorPartition partition, Effect.PersistState effect) {
         Recorded recorded = effect.recorded();
         RecordKey key = new RecordKey.MirrorPartitionState(
-                place.id().mirror(),
-                place.id().topicId(),
-                place.id().partition(),
+                partition.id().mirror(),
+                partition.id().topicId(),
+                partition.id().partition(),
                 recorded.id().generation(),
                 recorded.id().leaderEpoch());
-        StateRecord record = new StateRecord(key, new RecordValue.MirrorPartitionState(place.topic(), recorded));
+        StateRecord record = new StateRecord(key, new RecordValue.MirrorPartitionState(partition.topic(), recorded));
         CompletableFuture<Optional<Event>> done = new CompletableFuture<>();
-        write(place, record, recorded, done);
+        write(partition, record, recorded, done);
         return done;
     }
 
     private void write(
-            MirrorPartition place, StateRecord record, Recorded recorded, CompletableFuture<Optional<Event>> done) {
+            MirrorPartition partition, StateRecord record, Recorded recorded, CompletableFuture<Optional<Event>> done) {
         CompletableFuture<?> unused = writer.write(List.of(record)).whenComplete((nothing, problem) -> {
             if (problem == null) {
-                later(TIDY_AFTER_MS, () -> tidy(place.id(), recorded));
+                later(TIDY_AFTER_MS, () -> tidy(partition.id(), recorded));
                 done.complete(Optional.empty());
             } else if (isFinal(problem)) {
-                LOG.warn("{}: the state cannot be written any more: {}", place, problem.getMessage());
+                LOG.warn("{}: the state cannot be written any more: {}", partition, problem.getMessage());
             } else {
-                LOG.warn("{}: the state was not written, tries again: {}", place, problem.getMessage());
-                later(RETRY_MS, () -> write(place, record, recorded, done));
+                LOG.warn("{}: the state was not written, tries again: {}", partition, problem.getMessage());
+                later(RETRY_MS, () -> write(partition, record, recorded, done));
             }
         });
     }

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.replication;
 
 import io.kmirrord.daemon.shard.EventQueue;
-import io.kmirrord.daemon.shard.Share;
+import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
@@ -55,7 +55,7 @@ final class FetchLane implements AutoCloseable {
     private boolean waiting;
     private boolean closed;
     private int failures;
-    private final Share share = new Share();
+    private final CpuShare share = new CpuShare();
     private long unchangedNanos = System.nanoTime();
 
     /** Last answer of the session: it names a partition again only when one of these changes, or with data. */
@@ -189,7 +189,7 @@ final class FetchLane implements AutoCloseable {
             }
         }
         if (System.nanoTime() - unchangedNanos >= 0) {
-            share.run(this::tellUnchanged);
+            share.run(this::reportUnchanged);
             unchangedNanos = System.nanoTime() + unchangedEvery().toNanos();
         }
     }
@@ -206,7 +206,7 @@ final class FetchLane implements AutoCloseable {
         return now != null && target.equals(now.target()) && !changed.contains(partition);
     }
 
-    private void tellUnchanged() {
+    private void reportUnchanged() {
         for (Wanted each : List.copyOf(wanted.values())) {
             SourceLog log = each.log();
             // A listener that was told before may have changed what is wanted.

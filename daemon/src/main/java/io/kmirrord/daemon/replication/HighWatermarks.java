@@ -27,38 +27,38 @@ final class HighWatermarks {
         this.bridge = bridge;
     }
 
-    private record Asked(CopyRunner runner, long attempt) {}
+    private record Requested(CopyRunner runner, long attempt) {}
 
     /** Asks for those of the first runners that wait. Returns them: the others have their turn before them next time. */
     List<CopyRunner> poll(Collection<CopyRunner> runners) {
         if (asking) {
             return List.of();
         }
-        Map<TopicIdPartition, Asked> asked = new HashMap<>();
+        Map<TopicIdPartition, Requested> requested = new HashMap<>();
         for (CopyRunner runner : runners) {
             Progress progress = runner.progress();
-            if (progress != null && progress.wantsHighWatermark() && asked.size() < MAX_PARTITIONS) {
-                asked.put(runner.target().partition(), new Asked(runner, runner.attempt()));
+            if (progress != null && progress.wantsHighWatermark() && requested.size() < MAX_PARTITIONS) {
+                requested.put(runner.target().partition(), new Requested(runner, runner.attempt()));
             }
         }
-        if (asked.isEmpty()) {
+        if (requested.isEmpty()) {
             return List.of();
         }
         asking = true;
-        Request request = new Request.Describe(List.copyOf(asked.keySet()));
+        Request request = new Request.Describe(List.copyOf(requested.keySet()));
         queue.then(bridge.send(request, Response.Description.class), (description, problem) -> {
             asking = false;
             // Without an answer the next poll asks again, and WATCH reports a lost connection.
             if (description != null) {
-                tell(description, asked);
+                report(description, requested);
             }
         });
-        return asked.values().stream().map(Asked::runner).toList();
+        return requested.values().stream().map(Requested::runner).toList();
     }
 
-    private static void tell(Response.Description description, Map<TopicIdPartition, Asked> asked) {
+    private static void report(Response.Description description, Map<TopicIdPartition, Requested> requested) {
         for (Response.PartitionDescription partition : description.partitions()) {
-            Asked who = asked.get(partition.partition());
+            Requested who = requested.get(partition.partition());
             if (who != null) {
                 who.runner().handle(new CopyEvent.HighWatermark(who.attempt(), partition.highWatermark()));
             }

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.replication;
 
 import io.kmirrord.daemon.shard.EventQueue;
-import io.kmirrord.daemon.source.Failures;
+import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceLeader;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.SourceView;
@@ -41,7 +41,7 @@ public final class MirrorCopies implements AutoCloseable {
     private final CopySettings settings;
     private final CopyMachine machine;
     private final CopyBridge bridge;
-    private final SourceAsker asker;
+    private final SourceQueries asker;
     private final HighWatermarks highWatermarks;
     private final SourceEnds sourceEnds;
     private final ContentChecks checks;
@@ -54,7 +54,7 @@ public final class MirrorCopies implements AutoCloseable {
     /** Copies that began beside an blocker which the source has not confirmed since. */
     private final Set<CopyRunner> doubting = new HashSet<>();
 
-    private final Proofs proofs;
+    private final ContinuityChecks proofs;
     private SourceView view = SourceView.NONE;
     private Map<String, Failure> blocked = Map.of();
     private boolean closed;
@@ -64,11 +64,11 @@ public final class MirrorCopies implements AutoCloseable {
         this.settings = settings;
         machine = new CopyMachine(settings.limits());
         bridge = new CopyBridge(settings.bridge());
-        asker = new SourceAsker(settings.source());
+        asker = new SourceQueries(settings.source());
         highWatermarks = new HighWatermarks(queue, settings.bridge());
         sourceEnds = new SourceEnds(queue, settings.source());
         checks = new ContentChecks(queue, settings);
-        proofs = new Proofs(this, queue);
+        proofs = new ContinuityChecks(this, queue);
     }
 
     /** Takes over a newer view of the source. */
@@ -130,9 +130,9 @@ public final class MirrorCopies implements AutoCloseable {
         CopyRunner.Target target = runner.target();
         SourceStatus around = Blockers.around(target.partition(), target.topic(), target.sourceClusterId(), view);
         Failure recorded = blocked.get(target.topic());
-        Failure bar = recorded == null ? settings.blocked().apply(target.topic()) : recorded;
-        if (bar != null) {
-            return new SourceStatus(around.source(), bar);
+        Failure blocker = recorded == null ? settings.blocked().apply(target.topic()) : recorded;
+        if (blocker != null) {
+            return new SourceStatus(around.source(), blocker);
         }
         return around.blocker() != null && doubting.contains(runner) ? new SourceStatus(null, null) : around;
     }
@@ -164,9 +164,9 @@ public final class MirrorCopies implements AutoCloseable {
     /** Asks for local high watermarks that no append will tell; to be called several times a second. */
     public void pollHighWatermarks() {
         unsettled.removeIf(MirrorCopies::isSettled);
-        List<CopyRunner> asked = highWatermarks.poll(unsettled);
-        asked.forEach(unsettled::remove);
-        unsettled.addAll(asked);
+        List<CopyRunner> requested = highWatermarks.poll(unsettled);
+        requested.forEach(unsettled::remove);
+        unsettled.addAll(requested);
         proofs.expire(System.nanoTime());
         fetchers.values().forEach(BrokerFetcher::expire);
     }
@@ -194,9 +194,9 @@ public final class MirrorCopies implements AutoCloseable {
     /** Appends what was fetched; where the source has no topic ids, once it is proved to follow what is here. */
     void append(CopyRunner runner, CopyEffect.Append append, FetchedPartition data, int batches) {
         LastBatch last = runner.last();
-        Proofs.Data fetched = new Proofs.Data(append, data, batches);
+        ContinuityChecks.Data fetched = new ContinuityChecks.Data(append, data, batches);
         BatchHeader ours = last == null || hasIds(runner) ? null : last.ours();
-        if (last == null || ours == null || !Proofs.possible(ours, data)) {
+        if (last == null || ours == null || !ContinuityChecks.possible(ours, data)) {
             send(runner, fetched);
         } else {
             proofs.prove(runner, new TopicIdPartition(runner.sourceId(), name(runner)), last, ours, fetched);
@@ -208,7 +208,7 @@ public final class MirrorCopies implements AutoCloseable {
     }
 
     /** Appends data that follows what is here. */
-    void send(CopyRunner runner, Proofs.Data fetched) {
+    void send(CopyRunner runner, ContinuityChecks.Data fetched) {
         FetchedPartition data = fetched.fetched();
         int bytes = data.records().readableBytes();
         if (!hasIds(runner)) {
@@ -276,7 +276,7 @@ public final class MirrorCopies implements AutoCloseable {
             } else {
                 String why = problem == null ? "no answer" : Problems.text(problem);
                 Errors error = problem != null && Problems.unwrap(problem) instanceof WireException wire
-                        ? Failures.code(wire)
+                        ? PartitionFailures.code(wire)
                         : Errors.NONE;
                 sink.accept(new CopyEvent.SourceFailed(attempt, error, "last batch: " + why));
             }
@@ -376,7 +376,7 @@ public final class MirrorCopies implements AutoCloseable {
         @Override
         public void failed(WireException problem) {
             runner.handle(
-                    new CopyEvent.SourceFailed(attempt, Failures.code(problem), String.valueOf(problem.getMessage())));
+                    new CopyEvent.SourceFailed(attempt, PartitionFailures.code(problem), String.valueOf(problem.getMessage())));
         }
     }
 }

@@ -6,7 +6,7 @@ import io.kmirrord.daemon.replication.CopyState.Ended;
 import io.kmirrord.daemon.replication.CopyState.Head;
 import io.kmirrord.daemon.replication.CopyState.Stage;
 import io.kmirrord.daemon.replication.CopyState.Waiting;
-import io.kmirrord.daemon.source.Failures;
+import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class Recovery {
 
     CopyStep refused(Head head, CopyEvent.Refused refusal, RandomGenerator random) {
         String what = refusal.operation() + " refused, " + refusal.code() + ": " + refusal.message();
-        return react(Reaction.to(refusal.code()), head, Failures.ofBridge(refusal.code(), what), random);
+        return react(Reaction.to(refusal.code()), head, PartitionFailures.ofBridge(refusal.code(), what), random);
     }
 
     CopyStep unanswered(Head head, CopyEvent.Unanswered lost, RandomGenerator random) {
@@ -38,7 +38,7 @@ final class Recovery {
         return react(
                 reaction == Reaction.OFFSETS ? Reaction.REFRESH : reaction,
                 head,
-                new Failure(Failures.ofSource(failed.error()), what),
+                new Failure(PartitionFailures.ofSource(failed.error()), what),
                 random);
     }
 

@@ -29,7 +29,7 @@ final class SourceEnds {
         this.source = source;
     }
 
-    private record Asked(CopyRunner runner, long attempt) {}
+    private record Requested(CopyRunner runner, long attempt) {}
 
     /** @param quiet how long a partition without new records may be silent */
     void poll(Collection<CopyRunner> runners, long nowNanos, Duration quiet) {
@@ -37,17 +37,17 @@ final class SourceEnds {
             return;
         }
         long patienceNanos = quiet.plus(PATIENCE).toNanos();
-        Map<TopicPartition, Asked> asked = new HashMap<>();
+        Map<TopicPartition, Requested> requested = new HashMap<>();
         Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
         for (CopyRunner runner : runners) {
             if (runner.progress() != null && nowNanos - runner.answeredNanos() > patienceNanos) {
                 TopicPartition partition = new TopicPartition(
                         runner.target().topic(), runner.target().partition().partition());
-                asked.put(partition, new Asked(runner, runner.attempt()));
+                requested.put(partition, new Requested(runner, runner.attempt()));
                 ends.put(partition, OffsetSpec.latest());
             }
         }
-        if (asked.isEmpty()) {
+        if (requested.isEmpty()) {
             return;
         }
         asking = true;
@@ -55,12 +55,12 @@ final class SourceEnds {
             asking = false;
             // Without an answer the next poll asks again; that the source is away is noticed by the fetches.
             if (answers != null) {
-                asked.forEach((partition, who) -> tell(who, answers.get(partition)));
+                requested.forEach((partition, who) -> report(who, answers.get(partition)));
             }
         });
     }
 
-    private static void tell(Asked who, @Nullable ListedOffset end) {
+    private static void report(Requested who, @Nullable ListedOffset end) {
         Progress progress = who.runner().progress();
         if (end != null && end.error() == Errors.NONE && progress != null) {
             // A fetch may have told more since: the copy must not pass for level by an end from before.

@@ -74,12 +74,12 @@ public final class SalvageDraft implements AutoCloseable {
         channel.force(true);
         channel.close();
         SalvageManifest manifest = manifest(endOffset);
-        Path place = SalvageStore.manifestOf(file);
-        Path draft = store.draftOf(place);
+        Path manifestFile = SalvageStore.manifestOf(file);
+        Path draft = store.draftOf(manifestFile);
         Durable.write(draft, manifest.text());
         Durable.rename(store.draftOf(file), file);
         // Between the two the draft of the manifest marks the data as not whole.
-        Durable.rename(draft, place);
+        Durable.rename(draft, manifestFile);
         return manifest;
     }
 

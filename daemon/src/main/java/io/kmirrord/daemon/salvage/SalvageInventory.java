@@ -58,10 +58,10 @@ public final class SalvageInventory {
         topic.listen(new StateTopic.Listener() {
             @Override
             public void changed(StateView view, List<StateRecord> records) {
-                boolean asked = records.stream()
+                boolean requested = records.stream()
                         .anyMatch(record -> record.value() instanceof RecordValue.SalvagePruneRequest request
                                 && request.nodeId() == nodeId);
-                if (asked) {
+                if (requested) {
                     queue.post(() -> within(GATHER));
                 }
             }

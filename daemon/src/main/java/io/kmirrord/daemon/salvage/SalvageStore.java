@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The salvages on this host: {@code <dir>/<mirror>/<topic>-<partition>/<generation>-<leader epoch>-<step>.log}, batches as
  * they lay in the log, and beside each file its {@link SalvageManifest}, written last (F26). A file without a manifest is
- * no salvage: see {@link Leftovers}. A whole salvage is never written to again. Daemons of several nodes may share the
+ * no salvage: see {@link OrphanFiles}. A whole salvage is never written to again. Daemons of several nodes may share the
  * folder: each sees its own. Thread-safe; every method blocks.
  */
 public final class SalvageStore {
@@ -35,7 +35,7 @@ public final class SalvageStore {
 
     private final Path dir;
     private final SalvageDisk disk;
-    private final Leftovers leftovers;
+    private final OrphanFiles leftovers;
     private final Owner owner;
     private final LongSupplier clock;
     /** Files that are being written, which look like leftovers. */
@@ -54,7 +54,7 @@ public final class SalvageStore {
         this.dir = dir;
         this.owner = owner;
         this.disk = new SalvageDisk(dir, space);
-        this.leftovers = new Leftovers(owner.nodeId(), drafts::contains);
+        this.leftovers = new OrphanFiles(owner.nodeId(), drafts::contains);
         this.clock = clock;
     }
 

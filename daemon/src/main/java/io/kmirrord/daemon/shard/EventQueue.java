@@ -75,12 +75,12 @@ public final class EventQueue implements AutoCloseable {
         }
     }
 
-    /** Runs an event again and again, the delay between the end of one and the start of the next; longer by {@link Share}. */
+    /** Runs an event again and again, the delay between the end of one and the start of the next; longer by {@link CpuShare}. */
     public void repeat(Runnable event, Duration delay) {
-        repeat(event, delay, new Share());
+        repeat(event, delay, new CpuShare());
     }
 
-    private void repeat(Runnable event, Duration delay, Share share) {
+    private void repeat(Runnable event, Duration delay, CpuShare share) {
         schedule(
                 () -> {
                     try {

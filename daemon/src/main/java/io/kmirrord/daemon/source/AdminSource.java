@@ -110,12 +110,12 @@ public final class AdminSource implements SourceAdmin {
     public CompletableFuture<Map<TopicPartition, List<String>>> producers(
             Set<TopicPartition> partitions, long sinceMs) {
         return made().thenCompose(made -> {
-            DescribeProducersResult asked =
+            DescribeProducersResult requested =
                     made.describeProducers(partitions, new DescribeProducersOptions().timeoutMs(PRODUCERS_TIMEOUT_MS));
             Map<TopicPartition, CompletableFuture<List<String>>> answers = new TreeMap<>(
                     java.util.Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
             partitions.forEach(partition -> answers.put(
-                    partition, Answers.future(asked.partitionResult(partition)).handle((state, problem) -> {
+                    partition, Answers.future(requested.partitionResult(partition)).handle((state, problem) -> {
                         // Only to tell more: who may not be asked, or is too old for it, is left out.
                         return problem == null ? writers(state.activeProducers(), sinceMs) : List.of();
                     })));

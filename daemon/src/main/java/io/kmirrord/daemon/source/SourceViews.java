@@ -49,9 +49,9 @@ public final class SourceViews {
             }
             SourceTopic known = before.topics().get(name);
             if (topic.error() == Errors.NONE) {
-                SourceTopic told = topic(answer.clusterId(), name, topic);
+                SourceTopic reported = topic(answer.clusterId(), name, topic);
                 // Mostly nothing has changed: the one that is known needs no other look when views are compared.
-                topics.put(name, known != null && known.equals(told) ? known : merge(known, told));
+                topics.put(name, known != null && known.equals(reported) ? known : merge(known, reported));
             } else if (topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
                 SourceView.Denial denial = before.denied()
                         .getOrDefault(name, new SourceView.Denial(nowMs, 0))
@@ -70,7 +70,7 @@ public final class SourceViews {
                 unavailable.put(
                         name,
                         new Failure(
-                                Failures.ofSource(topic.error()),
+                                PartitionFailures.ofSource(topic.error()),
                                 "the source answers " + topic.error() + " for the topic"));
             }
         }
@@ -89,18 +89,18 @@ public final class SourceViews {
                 : new SourceTopic(name, Topics.id(id), true, partitions);
     }
 
-    private static SourceTopic merge(@Nullable SourceTopic known, SourceTopic told) {
+    private static SourceTopic merge(@Nullable SourceTopic known, SourceTopic reported) {
         // Without ids a topic that was created anew begins with lower epochs: then the last answer counts.
-        if (known == null || !known.id().equals(told.id()) || !told.kafkaId()) {
-            return told;
+        if (known == null || !known.id().equals(reported.id()) || !reported.kafkaId()) {
+            return reported;
         }
-        Map<Integer, SourceTopic.Partition> partitions = new HashMap<>(told.partitions());
+        Map<Integer, SourceTopic.Partition> partitions = new HashMap<>(reported.partitions());
         partitions.replaceAll((number, now) -> {
             SourceTopic.Partition before = known.partitions().get(number);
             boolean older = before != null && before.epoch() > now.epoch();
             return older ? before : now;
         });
-        return new SourceTopic(told.name(), told.id(), told.kafkaId(), partitions);
+        return new SourceTopic(reported.name(), reported.id(), reported.kafkaId(), partitions);
     }
 
     /**

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.source;
 
 import io.kmirrord.daemon.shard.EventQueue;
-import io.kmirrord.daemon.shard.Share;
+import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.TopicSelection;
@@ -39,7 +39,7 @@ public final class SourceWatcher {
     /** Wall clock; the start of the watcher before the first answer. */
     private volatile long answeredMs = System.currentTimeMillis();
 
-    private final Share share = new Share();
+    private final CpuShare share = new CpuShare();
     private volatile Duration pause;
 
     private SourceView view = SourceView.NONE;
@@ -47,7 +47,7 @@ public final class SourceWatcher {
     /** Wait for the answer to a question that is yet to be asked, and to the one under way. */
     private List<CompletableFuture<Void>> waiting = new ArrayList<>();
 
-    private List<CompletableFuture<Void>> asked = new ArrayList<>();
+    private List<CompletableFuture<Void>> requested = new ArrayList<>();
     private long turn;
     private boolean asking;
     private boolean soon;
@@ -131,7 +131,7 @@ public final class SourceWatcher {
         }
         asking = true;
         soon = false;
-        asked.addAll(waiting);
+        requested.addAll(waiting);
         waiting = new ArrayList<>();
         queue.then(source.metadata(new TopicSelection.Names(topics.get())), this::answered);
     }
@@ -159,8 +159,8 @@ public final class SourceWatcher {
             listener.accept(view);
         }
         if (answer != null || isFinal(problem)) {
-            List<CompletableFuture<Void>> served = asked;
-            asked = new ArrayList<>();
+            List<CompletableFuture<Void>> served = requested;
+            requested = new ArrayList<>();
             served.forEach(one -> one.complete(null));
         }
     }
@@ -173,7 +173,7 @@ public final class SourceWatcher {
         }
         if (problem instanceof WireException wire && isFinal(wire)) {
             view = new SourceView(
-                    view.topics(), view.unavailable(), view.denied(), Failures.ofSource(wire), view.clusterId());
+                    view.topics(), view.unavailable(), view.denied(), PartitionFailures.ofSource(wire), view.clusterId());
         }
     }
 

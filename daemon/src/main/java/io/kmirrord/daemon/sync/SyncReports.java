@@ -46,7 +46,7 @@ public final class SyncReports {
         return IntStream.range(0, skipped.size())
                 .boxed()
                 .sorted(Comparator.<Integer>comparingInt(nth::get)
-                        .thenComparing(place -> skipped.get(place).reason()))
+                        .thenComparing(index -> skipped.get(index).reason()))
                 .limit(SKIPPED_SHOWN)
                 .sorted()
                 .map(skipped::get)

@@ -39,7 +39,7 @@ final class BrokerReader implements AutoCloseable {
     }
 
     /** Returns the reader of a partition; the one before must not be used any more. */
-    LogReader of(TopicIdPartition partition) {
+    ReplicaReader of(TopicIdPartition partition) {
         return (offset, maxBytes) -> read(partition, offset, maxBytes);
     }
 

@@ -102,7 +102,7 @@ final class Connections implements AutoCloseable {
     }
 
     /** Reads at the source's leader. */
-    LogReader source(Found found) {
+    ReplicaReader source(Found found) {
         return sourceReaders
                 .computeIfAbsent(
                         found.metadata().leaderId(),
@@ -113,7 +113,7 @@ final class Connections implements AutoCloseable {
     }
 
     /** Reads at one of the brokers here, leader or follower. */
-    LogReader replica(int nodeId, Found found) {
+    ReplicaReader replica(int nodeId, Found found) {
         return readers.computeIfAbsent(
                         nodeId, id -> new BrokerReader("broker " + id + " here", here.openSession(id, options)))
                 .of(found.partition());

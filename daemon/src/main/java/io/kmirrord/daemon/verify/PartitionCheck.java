@@ -33,7 +33,7 @@ final class PartitionCheck implements PartitionRun.Host {
     private final Rate rate;
     private final VerifyPlan.Due due;
     private final long endNanos;
-    private final MirrorPartition place;
+    private final MirrorPartition partition;
     private VerifyPass newest;
     private long notedNanos = System.nanoTime();
     private @Nullable Boolean compacted;
@@ -52,7 +52,7 @@ final class PartitionCheck implements PartitionRun.Host {
         this.rate = rate;
         this.due = due;
         this.endNanos = endNanos;
-        this.place = due.place();
+        this.partition = due.partition();
         this.newest = due.pass();
     }
 
@@ -62,7 +62,7 @@ final class PartitionCheck implements PartitionRun.Host {
             VerifyPass pass = compare();
             if (pass != null) {
                 results.put(due.record(pass.ended(nowMs()), nowMs()));
-                tell(pass);
+                report(pass);
             }
             return true;
         } catch (WireException e) {
@@ -73,7 +73,7 @@ final class PartitionCheck implements PartitionRun.Host {
             }
             boolean mayPass = e.category() != ErrorCategory.FATAL && e.category() != ErrorCategory.UNAUTHENTICATED;
             String why = String.valueOf(e.getMessage());
-            LOG.warn("{}: not compared with the source{}: {}", place, mayPass ? " yet" : "", why);
+            LOG.warn("{}: not compared with the source{}: {}", partition, mayPass ? " yet" : "", why);
             if (mayPass) {
                 results.hindered(due, newest, why, nowMs());
             } else {
@@ -84,16 +84,16 @@ final class PartitionCheck implements PartitionRun.Host {
     }
 
     private @Nullable VerifyPass compare() throws InterruptedException {
-        TopicPartition partition = new TopicPartition(place.topic(), place.id().partition());
-        String refusal = connections.refusal(place.topic());
+        TopicPartition name = new TopicPartition(partition.topic(), partition.id().partition());
+        String refusal = connections.refusal(partition.topic());
         if (refusal != null) {
             throw new WireException(ErrorCategory.FATAL, refusal, null);
         }
-        Connections.Found there = connections.atSource(partition);
-        Connections.Found here = connections.here(partition);
+        Connections.Found there = connections.atSource(name);
+        Connections.Found here = connections.here(name);
         List<Integer> absent = new ArrayList<>(here.metadata().replicas());
         absent.removeAll(here.metadata().isr());
-        Map<Integer, LogReader> replicas = new HashMap<>();
+        Map<Integer, ReplicaReader> replicas = new HashMap<>();
         here.metadata().isr().forEach(node -> replicas.put(node, connections.replica(node, here)));
         VerifyPass pass = new PartitionRun(
                         connections.source(there), replicas, parts.connector().maxBytes(), this)
@@ -103,17 +103,17 @@ final class PartitionCheck implements PartitionRun.Host {
                 : pass.hindered("the replicas on nodes " + absent + " are not in sync and were not compared");
     }
 
-    private void tell(VerifyPass pass) {
+    private void report(VerifyPass pass) {
         for (CopyDifference one : pass.differences()) {
             LOG.error(
                     "{}: the replica on node {} differs from the source at offsets {} to {}: {}",
-                    place,
+                    partition,
                     one.nodeId(),
                     one.first(),
                     one.last(),
                     one.text());
         }
-        LOG.debug("{}: compared with the source: {}", place, pass);
+        LOG.debug("{}: compared with the source: {}", partition, pass);
     }
 
     private long nowMs() {
@@ -132,7 +132,7 @@ final class PartitionCheck implements PartitionRun.Host {
 
     @Override
     public void readFromSource(long bytes) throws InterruptedException {
-        parts.meter().accept(place.id().mirror(), bytes);
+        parts.meter().accept(partition.id().mirror(), bytes);
         pauseNanos(rate.after(bytes, due.bytesPerSecond(), System.nanoTime()));
     }
 
@@ -140,7 +140,7 @@ final class PartitionCheck implements PartitionRun.Host {
     public boolean isCompacted() throws InterruptedException {
         Boolean known = compacted;
         if (known == null) {
-            known = connections.isCompacted(place.topic());
+            known = connections.isCompacted(partition.topic());
             compacted = known;
         }
         return known;
@@ -159,9 +159,9 @@ final class PartitionCheck implements PartitionRun.Host {
         List<VerifyPlan.Due> still = Connections.await(parts.topic()
                 .readToEnd(
                         Set.of(
-                                StatePartitions.of(place.id()),
-                                StatePartitions.of(place.id().mirror())),
-                        view -> VerifyPlan.due(view, List.of(place), nowMs)));
+                                StatePartitions.of(partition.id()),
+                                StatePartitions.of(partition.id().mirror())),
+                        view -> VerifyPlan.due(view, List.of(partition), nowMs)));
         return (certain || System.nanoTime() - endNanos < 0)
                 && still.stream()
                         .anyMatch(one -> one.leaderEpoch() == due.leaderEpoch()

@@ -60,8 +60,8 @@ final class PartitionRun {
 
     private record Step(long next, long bytes, long excused, List<CopyDifference> differences) {}
 
-    private final LogReader source;
-    private final Map<Integer, LogReader> replicas;
+    private final ReplicaReader source;
+    private final Map<Integer, ReplicaReader> replicas;
     private final int maxBytes;
     private final Host host;
 
@@ -69,7 +69,7 @@ final class PartitionRun {
      * @param replicas by node id
      * @param maxBytes of one reading
      */
-    PartitionRun(LogReader source, Map<Integer, LogReader> replicas, int maxBytes, Host host) {
+    PartitionRun(ReplicaReader source, Map<Integer, ReplicaReader> replicas, int maxBytes, Host host) {
         this.source = source;
         this.replicas = new TreeMap<>(replicas);
         this.maxBytes = maxBytes;
@@ -167,9 +167,9 @@ final class PartitionRun {
         CompletableFuture<LogPart> there = source.read(offset, bytes);
         Map<Integer, CompletableFuture<LogPart>> here = new TreeMap<>();
         replicas.forEach((node, replica) -> here.put(node, replica.read(offset, bytes)));
-        List<CompletableFuture<LogPart>> asked = new ArrayList<>(here.values());
-        asked.add(there);
-        Connections.await(CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)));
+        List<CompletableFuture<LogPart>> requested = new ArrayList<>(here.values());
+        requested.add(there);
+        Connections.await(CompletableFuture.allOf(requested.toArray(CompletableFuture[]::new)));
         Map<Integer, LogPart> copies = new TreeMap<>();
         here.forEach((node, copy) -> copies.put(node, copy.join()));
         return new Parts(there.join(), copies);

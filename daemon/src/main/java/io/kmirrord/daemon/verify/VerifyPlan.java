@@ -41,7 +41,7 @@ final class VerifyPlan {
      * @param before what is recorded of it, null for nothing
      */
     record Due(
-            MirrorPartition place,
+            MirrorPartition partition,
             VerifyPass pass,
             int leaderEpoch,
             long bytesPerSecond,
@@ -54,11 +54,11 @@ final class VerifyPlan {
             long fullMs = before == null ? 0 : before.fullMs();
             return new StateRecord(
                     new RecordKey.Verification(
-                            place.id().mirror(),
-                            place.id().topicId(),
-                            place.id().partition()),
+                            partition.id().mirror(),
+                            partition.id().topicId(),
+                            partition.id().partition()),
                     new RecordValue.Verification(
-                            place.topic(),
+                            partition.topic(),
                             ended ? now : last,
                             ended ? null : now,
                             ended && now.problem().isEmpty() ? now.sinceMs() : fullMs,
@@ -110,25 +110,25 @@ final class VerifyPlan {
     static List<Due> due(StateView view, Collection<MirrorPartition> copied, long nowMs) {
         Map<String, Wanted> wanted = new HashMap<>();
         List<Due> due = new ArrayList<>();
-        for (MirrorPartition place : copied) {
-            Wanted ofMirror = wanted.computeIfAbsent(place.id().mirror(), name -> Wanted.of(view, name, nowMs));
+        for (MirrorPartition partition : copied) {
+            Wanted ofMirror = wanted.computeIfAbsent(partition.id().mirror(), name -> Wanted.of(view, name, nowMs));
             if (!ofMirror.isNothing()) {
-                due(view, place, ofMirror, nowMs).ifPresent(due::add);
+                due(view, partition, ofMirror, nowMs).ifPresent(due::add);
             }
         }
         due.sort(ORDER);
         return due;
     }
 
-    private static Optional<Due> due(StateView view, MirrorPartition place, Wanted wanted, long nowMs) {
-        Recorded state = view.partition(place.id()).orElse(null);
+    private static Optional<Due> due(StateView view, MirrorPartition partition, Wanted wanted, long nowMs) {
+        Recorded state = view.partition(partition.id()).orElse(null);
         if (state == null || (state.state() != StateName.MIRRORING && state.state() != StateName.PAUSED)) {
             return Optional.empty();
         }
         long generation = state.id().generation();
         RecordValue.Verification before =
-                VerifyFigures.recorded(view, place.id(), generation).orElse(null);
-        RecordValue.VerifyRequest request = wanted.newest(place.topic());
+                VerifyFigures.recorded(view, partition.id(), generation).orElse(null);
+        RecordValue.VerifyRequest request = wanted.newest(partition.topic());
         VerifyPass pass = pass(
                 generation,
                 before == null ? null : before.last(),
@@ -138,7 +138,7 @@ final class VerifyPlan {
                 nowMs);
         return Optional.ofNullable(pass)
                 .map(found -> new Due(
-                        place,
+                        partition,
                         found,
                         state.id().leaderEpoch(),
                         request == null ? wanted.settings().bytesPerSecond() : request.bytesPerSecond(),

@@ -74,7 +74,7 @@ final class ClaimsTest {
         return site.topic.ask(view -> view.desired(mirror, topic)).isPresent();
     }
 
-    private long creations() {
+    private long retries() {
         return site.bridge.requests(Request.CreateTopic.class).size();
     }
 
@@ -90,10 +90,10 @@ final class ClaimsTest {
         heard();
         await(() -> reported("ALSO_CLAIMED"));
         assertThat(desired("m", "b")).isFalse();
-        assertThat(creations()).isZero();
+        assertThat(retries()).isZero();
         // It was claimed only: the other withdraws too.
         site.topic.put(new RecordKey.MirrorTopic("n", "b", 8, 0, "op"), null);
-        await(() -> creations() == 1);
+        await(() -> retries() == 1);
         assertThat(desired("m", "b")).isTrue();
     }
 
@@ -135,7 +135,7 @@ final class ClaimsTest {
         assertThat(outcome.message()).contains("mirror 'n' has it");
         assertThat(site.bridge.requests(Request.ReserveProducerIds.class)).hasSize(1);
         assertThat(desired("m", "b")).isFalse();
-        assertThat(creations()).isZero();
+        assertThat(retries()).isZero();
     }
 
     /** A stop came while producer ids were reserved, which takes seconds. */
@@ -154,7 +154,7 @@ final class ClaimsTest {
         assertThat(outcome.done()).isFalse();
         assertThat(outcome.message()).contains("withdrawn by a stop");
         assertThat(desired("m", "b")).isFalse();
-        assertThat(creations()).isZero();
+        assertThat(retries()).isZero();
     }
 
     @Test
@@ -166,7 +166,7 @@ final class ClaimsTest {
         await(() -> reported("ALSO_CLAIMED"));
         assertThat(desired("m", "b")).isFalse();
         assertThat(desired("n", "b")).isTrue();
-        assertThat(creations()).isZero();
+        assertThat(retries()).isZero();
     }
 
     @Test
@@ -175,29 +175,29 @@ final class ClaimsTest {
         site.states.desired("n", "b", B, 9, 0, Desired.MIRRORING);
         Request.CreateTopic request = new Request.CreateTopic(
                 B, "b", 1, (short) 1, 20, Map.of(), new Fence("m", 8, Phase.PREPARING, -1, new TreeMap<>()));
-        assertThat(look(request).lost()).containsOnlyKeys("b");
-        assertThat(look(request).withdrawn()).hasSize(1);
+        assertThat(check(request).lost()).containsOnlyKeys("b");
+        assertThat(check(request).withdrawn()).hasSize(1);
         site.states.desired("m", "b", B, 8, 1, Desired.STOPPED);
-        assertThat(look(request).lost()).containsOnlyKeys("b");
-        assertThat(look(request).withdrawn()).isEmpty();
+        assertThat(check(request).lost()).containsOnlyKeys("b");
+        assertThat(check(request).withdrawn()).isEmpty();
         site.states.desired("m", "b", B, 8, 2, Desired.MIRRORING);
         StateRecord taken = TopicWrites.taken(request, 0);
         site.topic.put(taken.key(), taken.value());
-        assertThat(look(request).lost()).isEmpty();
-        assertThat(look(request).withdrawn()).isEmpty();
+        assertThat(check(request).lost()).isEmpty();
+        assertThat(check(request).withdrawn()).isEmpty();
     }
 
-    private Claims.Look look(Request.CreateTopic request) {
-        return site.topic.ask(view -> Claims.look(view, "m", Map.of("b", request)));
+    private Claims.Check check(Request.CreateTopic request) {
+        return site.topic.ask(view -> Claims.check(view, "m", Map.of("b", request)));
     }
 
     @Test
     void aLookThatHeardOfTooFewNodesIsTriedAgainLongBeforeTheNextInterval() {
         start();
         await(() -> reported("NODES_UNKNOWN"));
-        assertThat(creations()).isZero();
+        assertThat(retries()).isZero();
         heard();
-        await(() -> creations() == 1);
+        await(() -> retries() == 1);
     }
 
     @Test
@@ -207,7 +207,7 @@ final class ClaimsTest {
         heard();
         await(() -> reported("SOURCE_UNREACHABLE"));
         site.source.fail(null);
-        await(() -> creations() == 1);
+        await(() -> retries() == 1);
         await(() -> !reported("SOURCE_UNREACHABLE"));
     }
 }

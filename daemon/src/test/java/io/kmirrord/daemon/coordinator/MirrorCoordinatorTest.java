@@ -126,7 +126,7 @@ final class MirrorCoordinatorTest {
         return (RecordValue.Outcome) topic.ask(view -> view.get(key).orElseThrow());
     }
 
-    private List<Request.CreateTopic> creations() {
+    private List<Request.CreateTopic> retries() {
         return site.bridge.requests(Request.CreateTopic.class);
     }
 
@@ -140,7 +140,7 @@ final class MirrorCoordinatorTest {
     void aStartIsOneWriteOfItsDesiredStatesThenOneOfWhatWasWonAndAnsweredOnceTheTopicsAreThere() {
         lead();
         start("s1", 7, "a");
-        await(() -> creations().size() == 1);
+        await(() -> retries().size() == 1);
         await(() -> topic.ask(
                 view -> view.get(new RecordKey.ConfigSync("m", "a", 7)).isPresent()));
         List<List<StateRecord>> writes = topic.writes().stream()
@@ -161,7 +161,7 @@ final class MirrorCoordinatorTest {
                 .isEqualTo(new StateRecord(
                         new RecordKey.MirrorTopic("m", "a", 7, 0, "s1"),
                         new RecordValue.MirrorTopic(A, Desired.MIRRORING, true, false, clock.get())));
-        assertThat(creations().get(0))
+        assertThat(retries().get(0))
                 .isEqualTo(new Request.CreateTopic(
                         A,
                         "a",
@@ -218,7 +218,7 @@ final class MirrorCoordinatorTest {
     void f9ProducerIdsComeFirst() {
         lead();
         start("s1", 7, "a");
-        await(() -> creations().size() == 1);
+        await(() -> retries().size() == 1);
         assertThat(reserved()).containsExactly(RANGE.base());
         assertThat(destination.drained()).containsExactly(RANGE.base());
         assertThat(outcome("s1").done()).isTrue();
@@ -387,13 +387,13 @@ final class MirrorCoordinatorTest {
         states.desired("m", "a", A, 7, 0, Desired.MIRRORING);
         states.state("m", "a", A, 0, 7, StateName.MIRRORING);
         destination.topic(
-                new Destination.Topic("a", A, List.of(new Destination.Partition(0, 2, List.of(2, 1), List.of(1, 2)))));
-        destination.topic(new Destination.Topic(
+                new DestinationAccess.Topic("a", A, List.of(new DestinationAccess.Partition(0, 2, List.of(2, 1), List.of(1, 2)))));
+        destination.topic(new DestinationAccess.Topic(
                 "__mirror_state",
                 new UUID(7, 7),
                 List.of(
-                        new Destination.Partition(0, 2, List.of(2, 1), List.of(1, 2)),
-                        new Destination.Partition(1, 2, List.of(2, 3, 1), List.of(1, 2, 3)))));
+                        new DestinationAccess.Partition(0, 2, List.of(2, 1), List.of(1, 2)),
+                        new DestinationAccess.Partition(1, 2, List.of(2, 3, 1), List.of(1, 2, 3)))));
         lead();
         await(() -> coordinator.status().mirrors().contains("m"));
         assertThat(coordinator.status().unowned()).isEmpty();
@@ -408,7 +408,7 @@ final class MirrorCoordinatorTest {
                 .as("partition 1 goes to node 3, by whose daemon it is moved")
                 .containsEntry(new TopicPartition("__mirror_state", 0), List.of(1, 2))
                 .hasSize(2);
-        for (int look = 0; look < 2; look++) {
+        for (int check = 0; check < 2; check++) {
             CoordinatorStatus before = coordinator.status();
             await(() -> coordinator.status() != before);
         }

@@ -27,14 +27,14 @@ final class OwnerCheckTest {
     private final FakeStateTopic topic = new FakeStateTopic();
     private final States states = new States(topic);
 
-    private static Destination.Partition partition(int number, int leader) {
-        return new Destination.Partition(number, leader, List.of(1, 2, 3), List.of(1, 3));
+    private static DestinationAccess.Partition partition(int number, int leader) {
+        return new DestinationAccess.Partition(number, leader, List.of(1, 2, 3), List.of(1, 3));
     }
 
-    private List<Unowned> check(Map<Integer, NodeHealth> health, Destination.Partition... partitions) {
+    private List<Unowned> check(Map<Integer, NodeHealth> health, DestinationAccess.Partition... partitions) {
         WatchFacts facts = topic.ask(view -> WatchFacts.read(view, Set.of("m"), Set.of()));
-        Map<String, Destination.Topic> there =
-                partitions.length == 0 ? Map.of() : Map.of("a", new Destination.Topic("a", A, List.of(partitions)));
+        Map<String, DestinationAccess.Topic> there =
+                partitions.length == 0 ? Map.of() : Map.of("a", new DestinationAccess.Topic("a", A, List.of(partitions)));
         return OwnerCheck.of(facts, there, node -> health.getOrDefault(node, LIVE));
     }
 
@@ -97,9 +97,9 @@ final class OwnerCheckTest {
                         tuple(1, Reason.DAEMON_SILENT), tuple(2, Reason.NOT_TAKEN_UP), tuple(3, Reason.DAEMON_SILENT));
         WatchFacts facts = topic.ask(view -> WatchFacts.read(view, Set.of("m"), Set.of()));
         WatchFacts.WatchedTopic watched = facts.watched().get(0);
-        assertThat(facts.isSettled(watched, new Destination.Topic("a", A, List.of(partition(0, 1)))))
+        assertThat(facts.isSettled(watched, new DestinationAccess.Topic("a", A, List.of(partition(0, 1)))))
                 .isTrue();
-        assertThat(facts.isSettled(watched, new Destination.Topic("a", A, List.of(partition(0, 1), partition(1, 1)))))
+        assertThat(facts.isSettled(watched, new DestinationAccess.Topic("a", A, List.of(partition(0, 1), partition(1, 1)))))
                 .isFalse();
         assertThat(facts.isSettled(watched, null)).as("deleted").isTrue();
         WatchFacts later = topic.ask(view -> WatchFacts.read(view, Set.of("m"), Set.of(watched)));
@@ -152,12 +152,12 @@ final class OwnerCheckTest {
 
     @Test
     void n4AStartNeedsEveryRegisteredNode() {
-        Destination.Nodes nodes = FakeDestination.nodesOf(Set.of(1, 2), Set.of(101));
+        DestinationAccess.Nodes nodes = FakeDestination.nodesOf(Set.of(1, 2), Set.of(101));
         assertThat(NodeCheck.of(nodes, node -> LIVE)).isInstanceOf(NodeCheck.Fine.class);
         assertThat(NodeCheck.of(nodes, node -> new NodeHealth(NodeHealth.Kind.UNKNOWN, -1)))
                 .isInstanceOf(NodeCheck.NotYet.class);
-        Destination.Nodes unguarded =
-                new Destination.Nodes(nodes.addresses(), nodes.controllers(), Map.of(101, "no storage bridge answers"));
+        DestinationAccess.Nodes unguarded =
+                new DestinationAccess.Nodes(nodes.addresses(), nodes.controllers(), Map.of(101, "no storage bridge answers"));
         NodeCheck missing =
                 NodeCheck.of(unguarded, node -> node == 2 ? LIVE : new NodeHealth(NodeHealth.Kind.SILENT, 20_000));
         assertThat(missing).isInstanceOf(NodeCheck.Missing.class);

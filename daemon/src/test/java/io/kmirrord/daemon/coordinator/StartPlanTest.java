@@ -31,7 +31,7 @@ final class StartPlanTest {
     private final FakeStateTopic topic = new FakeStateTopic();
     private final States states = new States(topic);
     private final FakeTopics source = new FakeTopics();
-    private final Map<String, Destination.Topic> destination = new HashMap<>();
+    private final Map<String, DestinationAccess.Topic> destination = new HashMap<>();
 
     @BeforeEach
     void twoTopics() {
@@ -89,11 +89,11 @@ final class StartPlanTest {
     }
 
     private void there(String name, UUID id, int partitions) {
-        List<Destination.Partition> all = new ArrayList<>();
+        List<DestinationAccess.Partition> all = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
-            all.add(new Destination.Partition(i, 1, List.of(1), List.of(1)));
+            all.add(new DestinationAccess.Partition(i, 1, List.of(1), List.of(1)));
         }
-        destination.put(name, new Destination.Topic(name, id, all));
+        destination.put(name, new DestinationAccess.Topic(name, id, all));
     }
 
     @Test

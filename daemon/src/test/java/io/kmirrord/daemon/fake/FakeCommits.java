@@ -4,7 +4,7 @@ package io.kmirrord.daemon.fake;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupCommits;
 import io.kmirrord.daemon.sync.groups.GroupList;
-import io.kmirrord.daemon.sync.groups.Refusal;
+import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.UnfitCommitException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,7 +77,7 @@ public final class FakeCommits implements GroupCommits {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, Refusal>> commit(
+    public synchronized CompletableFuture<Map<String, CommitRefusal>> commit(
             Map<String, Map<TopicPartition, OffsetAndMetadata>> asked) {
         beforeCommit.run();
         beforeCommit = () -> {};
@@ -91,12 +91,12 @@ public final class FakeCommits implements GroupCommits {
                 return CompletableFuture.failedFuture(new UnfitCommitException(group, "unexpected"));
             }
         }
-        Map<String, Refusal> refused = new HashMap<>();
+        Map<String, CommitRefusal> refused = new HashMap<>();
         asked.forEach((group, offsets) -> {
             if (groups.kind(group) == GroupList.Kind.ACTIVE) {
-                refused.put(group, Refusal.MEMBERS);
+                refused.put(group, CommitRefusal.MEMBERS);
             } else if (denied.contains(group) || leftOut.contains(group)) {
-                refused.put(group, Refusal.because("not authorized"));
+                refused.put(group, CommitRefusal.because("not authorized"));
             } else {
                 offsets.forEach((partition, offset) -> groups.commit(
                         group,

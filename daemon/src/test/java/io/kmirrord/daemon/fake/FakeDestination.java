@@ -3,7 +3,7 @@ package io.kmirrord.daemon.fake;
 
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.Undrained;
-import io.kmirrord.daemon.coordinator.Destination;
+import io.kmirrord.daemon.coordinator.DestinationAccess;
 import io.kmirrord.protocol.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /** A destination cluster in memory. Thread-safe by one lock. */
-public final class FakeDestination implements Destination {
+public final class FakeDestination implements DestinationAccess {
     private final Map<String, String> unreadable = new HashMap<>();
     private final Map<String, Topic> topics = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();

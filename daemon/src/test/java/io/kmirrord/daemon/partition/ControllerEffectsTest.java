@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests when the active controller is called, when that is not needed, and the meaning of its refusals. */
 final class ControllerEffectsTest {
     private static final UUID TOPIC = new UUID(1, 2);
-    private static final MirrorPartition PLACE = new MirrorPartition(new PartitionId("dr", TOPIC, 1), "orders");
+    private static final MirrorPartition PARTITION = new MirrorPartition(new PartitionId("dr", TOPIC, 1), "orders");
     private static final EffectId ID = new EffectId(7, 12, 3);
 
     private final FakeController controller = new FakeController(created -> {});
@@ -47,7 +47,7 @@ final class ControllerEffectsTest {
     }
 
     private CompletableFuture<Event> put(FencePhase phase, boolean decideStop) {
-        return effects.putFence(PLACE, new Effect.PutFence(ID, phase, decideStop));
+        return effects.putFence(PARTITION, new Effect.PutFence(ID, phase, decideStop));
     }
 
     private List<Request.AdvanceFence> asked() {
@@ -102,7 +102,7 @@ final class ControllerEffectsTest {
     void aRefusalHasACode(ErrorCode refusal, long value, FailureCode code) {
         bridge.rule(request -> new BridgeException(refusal, value, "because"));
 
-        assertThat(effects.raiseEpoch(PLACE, new Effect.RaiseEpoch(ID, 20)))
+        assertThat(effects.raiseEpoch(PARTITION, new Effect.RaiseEpoch(ID, 20)))
                 .failsWithin(Duration.ZERO)
                 .withThrowableOfType(ExecutionException.class)
                 .havingCause()

@@ -181,7 +181,7 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
 
     void led(int leaderEpoch) {
         bridge.log(NAME).leaderEpoch(leaderEpoch);
-        node.post(() -> engine.leaderships(List.of(new Leadership(NAME, "orders", leaderEpoch))));
+        node.post(() -> engine.leaderships(List.of(new LocalLeadership(NAME, "orders", leaderEpoch))));
     }
 
     Optional<Recorded> state() {

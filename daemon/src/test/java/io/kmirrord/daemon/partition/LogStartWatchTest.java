@@ -20,12 +20,12 @@ final class LogStartWatchTest {
     private final LogStartWatch watch = new LogStartWatch();
 
     /** Looks at a copy of 0 to 2100, held back since the source removed 0 to 999. */
-    private FollowedStart look(long sourceEnd, long sourceStart, long nowMs) {
+    private FollowedStart check(long sourceEnd, long sourceStart, long nowMs) {
         LogEnd log = new LogEnd(1, 0, 2100, 2100, 3);
         Progress progress = new Progress(log, List.of(), 0, true, sourceEnd, sourceStart, false, 0);
         Memory memory =
                 new Memory(Touch.MIRRORED, "source", null, null, 0, 0, 3, Gaps.NONE, -1, Cuts.NONE, HELD, 1000, 0, 0);
-        return watch.look(progress, memory, () -> 0, DAY, nowMs);
+        return watch.check(progress, memory, () -> 0, DAY, nowMs);
     }
 
     private static void held(FollowedStart followed) {
@@ -36,15 +36,15 @@ final class LogStartWatchTest {
     /** A line may be so busy that the source's end is known, by another request, long before the first fetch is answered. */
     @Test
     void aDelayGoesOnWhileTheLogStartOfTheSourceIsNotKnown() {
-        held(look(-1, -1, HELD + 1));
-        held(look(2100, -1, HELD + 2));
-        held(look(2100, 1000, HELD + DAY - 1));
-        held(look(2100, -1, HELD + DAY));
-        assertThat(look(2100, 1000, HELD + DAY).mayStartAt()).isEqualTo(1000);
+        held(check(-1, -1, HELD + 1));
+        held(check(2100, -1, HELD + 2));
+        held(check(2100, 1000, HELD + DAY - 1));
+        held(check(2100, -1, HELD + DAY));
+        assertThat(check(2100, 1000, HELD + DAY).mayStartAt()).isEqualTo(1000);
     }
 
     @Test
     void aCopyIsLevelWhereTheSourceBeginsNoLater() {
-        assertThat(look(2100, 0, HELD + 1)).isEqualTo(FollowedStart.LEVEL);
+        assertThat(check(2100, 0, HELD + 1)).isEqualTo(FollowedStart.LEVEL);
     }
 }

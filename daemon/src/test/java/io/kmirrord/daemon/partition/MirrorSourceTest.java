@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class MirrorSourceTest {
-    private static final MirrorPartition PLACE = new MirrorPartition(new PartitionId("m", new UUID(1, 2), 0), "orders");
+    private static final MirrorPartition PARTITION = new MirrorPartition(new PartitionId("m", new UUID(1, 2), 0), "orders");
 
     private final FakeSource client = new FakeSource();
     private final MirrorSource source = new MirrorSource(
@@ -40,7 +40,7 @@ final class MirrorSourceTest {
                 "source",
                 Map.of(),
                 List.of(new ClusterMetadata.Topic("orders", new Uuid(1, 2), answered, false, List.of()))));
-        assertThatThrownBy(() -> source.topic(PLACE).join())
+        assertThatThrownBy(() -> source.topic(PARTITION).join())
                 .cause()
                 .isInstanceOfSatisfying(
                         EffectFailure.class,

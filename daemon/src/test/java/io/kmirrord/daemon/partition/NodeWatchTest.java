@@ -20,7 +20,7 @@ final class NodeWatchTest {
     private static final TopicIdPartition B0 = new TopicIdPartition(new UUID(2, 2), 0);
 
     private final EventQueue queue = new EventQueue("kmirrord-shard-0");
-    private final List<Leadership> told = new ArrayList<>();
+    private final List<LocalLeadership> told = new ArrayList<>();
     private final NodeWatch watch = new NodeWatch(queue, told::addAll);
 
     @AfterEach
@@ -36,8 +36,8 @@ final class NodeWatchTest {
         watch.onUpdate(new Response.WatchUpdate(snapshot, 1, -1, List.of(changed), List.of()));
     }
 
-    private List<Leadership> told() {
-        CompletableFuture<List<Leadership>> all = new CompletableFuture<>();
+    private List<LocalLeadership> told() {
+        CompletableFuture<List<LocalLeadership>> all = new CompletableFuture<>();
         queue.post(() -> {
             all.complete(List.copyOf(told));
             told.clear();
@@ -48,13 +48,13 @@ final class NodeWatchTest {
     @Test
     void tellsLeadershipsOnce() {
         update(true, replica(A0, "a", true, 5), replica(A1, "a", false, 5), replica(B0, "b", true, 5));
-        assertThat(told()).containsExactlyInAnyOrder(new Leadership(A0, "a", 5), new Leadership(B0, "b", 5));
+        assertThat(told()).containsExactlyInAnyOrder(new LocalLeadership(A0, "a", 5), new LocalLeadership(B0, "b", 5));
         update(false, replica(A0, "a", true, 5));
         assertThat(told()).isEmpty();
         update(false, replica(A0, "a", true, 6), replica(A1, "a", true, 6));
-        assertThat(told()).containsExactlyInAnyOrder(new Leadership(A0, "a", 6), new Leadership(A1, "a", 6));
+        assertThat(told()).containsExactlyInAnyOrder(new LocalLeadership(A0, "a", 6), new LocalLeadership(A1, "a", 6));
         update(false, replica(A0, "a", false, 7));
-        assertThat(told()).containsExactly(new Leadership(A0, "a", Leadership.NOT_LED));
+        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", LocalLeadership.NOT_LED));
     }
 
     @Test
@@ -62,16 +62,16 @@ final class NodeWatchTest {
         update(true, replica(A0, "a", true, 5), replica(A1, "a", true, 5));
         told();
         update(true, replica(A1, "a", true, 5));
-        assertThat(told()).containsExactly(new Leadership(A0, "a", Leadership.NOT_LED));
+        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", LocalLeadership.NOT_LED));
     }
 
     @Test
     void aLostConnectionIsTheLossOfEveryLeadership() {
         update(true, replica(A0, "a", true, 5));
-        assertThat(told()).containsExactly(new Leadership(A0, "a", 5));
+        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", 5));
         watch.onDisconnected();
-        assertThat(told()).containsExactly(new Leadership(A0, "a", Leadership.NOT_LED));
+        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", LocalLeadership.NOT_LED));
         update(true, replica(A0, "a", true, 5));
-        assertThat(told()).containsExactly(new Leadership(A0, "a", 5));
+        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", 5));
     }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SalvageTest {
-    private static final MirrorPartition PLACE =
+    private static final MirrorPartition PARTITION =
             new MirrorPartition(new PartitionId("west", new UUID(1, 2), 0), "orders");
     private static final List<FakeBatch> LOG =
             List.of(FakeBatch.of(60, 5, 3), FakeBatch.of(65, 1, 3), FakeBatch.of(70, 4, 4));
@@ -69,7 +69,7 @@ final class SalvageTest {
 
     private Salvage.Saved save(long from) {
         return salvage.save(
-                        PLACE,
+                        PARTITION,
                         new Effect.Salvage(new EffectId(17, 12, 7), from, BYTES, SalvageReason.ULE_RECOVERY),
                         "cluster-a")
                 .join();
@@ -90,7 +90,7 @@ final class SalvageTest {
 
     @Test
     void everyBatchIsSavedAsItLiesInTheLog() throws IOException {
-        assertThat(salvage.measure(PLACE, 60).join()).isEqualTo(BYTES);
+        assertThat(salvage.measure(PARTITION, 60).join()).isEqualTo(BYTES);
         assertThat(save(60)).isEqualTo(new Salvage.Saved(74, 10, BYTES));
         SalvageManifest manifest = store.list().get(0);
         ByteBuffer log = ByteBuffer.allocate(BYTES);
@@ -141,7 +141,7 @@ final class SalvageTest {
                 ? read.offset() >= 66 ? new Response.Records(74, 74, ByteBuffer.allocate(0)) : batchAt(read.offset())
                 : null);
         assertThatThrownBy(() -> save(60)).satisfies(thrown -> isSalvageFailure(thrown, "ends at 74", "from 66 on"));
-        assertThatThrownBy(() -> salvage.measure(PLACE, 60).join())
+        assertThatThrownBy(() -> salvage.measure(PARTITION, 60).join())
                 .satisfies(thrown -> isSalvageFailure(thrown, "from 66 on"));
         assertThat(files()).isEmpty();
     }

@@ -24,7 +24,7 @@ final class StopMarkTest {
     private static final short TRANSACTIONAL_CONTROL = 0x30;
     private static final int STOP = 2 * EpochBlocks.BLOCK;
     private static final EffectId ID = new EffectId(1, STOP + 5, 7);
-    private static final MirrorPartition PLACE =
+    private static final MirrorPartition PARTITION =
             new MirrorPartition(new PartitionId("west", new UUID(1, 2), 0), "orders");
     /** Position of the attributes in a batch. */
     private static final int ATTRIBUTES = 21;
@@ -76,12 +76,12 @@ final class StopMarkTest {
     @Test
     void aPartitionThatWasNeverWrittenToIsDescribedSoAfterAStop() {
         FakeBridge bridge = new FakeBridge();
-        bridge.send(new Request.ResetMark(PLACE.ref(ID), PLACE.partition(), STOP), Response.Marked.class)
+        bridge.send(new Request.ResetMark(PARTITION.ref(ID), PARTITION.bridgeId(), STOP), Response.Marked.class)
                 .join();
         ByteBuffer mark = ByteBuffer.wrap(FakeBatch.of(0, 1, STOP).bytes()).putShort(ATTRIBUTES, CONTROL);
         bridge.rule(request -> request instanceof Request.Read ? new Response.Records(1, 1, mark) : null);
         Event described = new BridgeEffects(bridge)
-                .describeLog(PLACE, new Effect.DescribeLog(ID))
+                .describeLog(PARTITION, new Effect.DescribeLog(ID))
                 .join();
         assertThat(((Event.LogDescribed) described).log().controlOnly()).isTrue();
     }

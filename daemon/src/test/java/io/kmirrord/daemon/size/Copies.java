@@ -11,7 +11,7 @@ import io.kmirrord.daemon.monitoring.report.Reporter;
 import io.kmirrord.daemon.partition.EffectObserver;
 import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.partition.EngineParts;
-import io.kmirrord.daemon.partition.Leadership;
+import io.kmirrord.daemon.partition.LocalLeadership;
 import io.kmirrord.daemon.replication.Limits;
 import io.kmirrord.daemon.salvage.SalvageStore;
 import io.kmirrord.daemon.shard.EventQueue;
@@ -101,7 +101,7 @@ final class Copies {
 
     private void start(int port, int topics, int each) {
         List<StateRecord> records = new ArrayList<>();
-        List<Leadership> led = new ArrayList<>();
+        List<LocalLeadership> led = new ArrayList<>();
         records.add(new StateRecord(
                 new RecordKey.Mirror(MIRROR, 1, "op"),
                 new RecordValue.Mirror(
@@ -122,7 +122,7 @@ final class Copies {
                     new RecordValue.MirrorTopic(id, Desired.MIRRORING, false, false, 0)));
             for (int partition = 0; partition < each; partition++) {
                 records.add(RecordedStates.of(MIRROR, name, id, partition, 1, StateName.MIRRORING, null));
-                led.add(new Leadership(new TopicIdPartition(id, partition), name, LEADER_EPOCH));
+                led.add(new LocalLeadership(new TopicIdPartition(id, partition), name, LEADER_EPOCH));
             }
         }
         CompletableFuture<Void> unused = topic.write(records);

@@ -23,7 +23,7 @@ final class PartitionRunTest implements PartitionRun.Host {
     private static final VerifyPass BEGUN = VerifyPass.begin(1, 5);
 
     /** A log of batches of ten records, of which one answer holds two. */
-    private static final class Log implements LogReader {
+    private static final class Log implements ReplicaReader {
         private final NavigableMap<Long, byte[]> batches = new TreeMap<>();
         private long start;
         private long highWatermark = 10L * BATCHES;

@@ -27,7 +27,7 @@ final class VerifyPlanTest {
     private static final long DAY = 86_400_000;
     private static final int GENERATION = 5;
     private static final int LEADER_EPOCH = 9;
-    private static final MirrorPartition PLACE = new MirrorPartition(new PartitionId("west", ORDERS, 0), "orders");
+    private static final MirrorPartition PARTITION = new MirrorPartition(new PartitionId("west", ORDERS, 0), "orders");
 
     private final StateView view = new StateView();
 
@@ -67,7 +67,7 @@ final class VerifyPlanTest {
     }
 
     private List<VerifyPlan.Due> due() {
-        return VerifyPlan.due(view, List.of(PLACE), NOW);
+        return VerifyPlan.due(view, List.of(PARTITION), NOW);
     }
 
     private VerifyPass only() {
@@ -77,7 +77,7 @@ final class VerifyPlanTest {
 
     private void record(VerifyPass pass) {
         StateRecord record = due().isEmpty()
-                ? new VerifyPlan.Due(PLACE, pass, LEADER_EPOCH, 1, null).record(pass, NOW)
+                ? new VerifyPlan.Due(PARTITION, pass, LEADER_EPOCH, 1, null).record(pass, NOW)
                 : due().get(0).record(pass, NOW);
         view.apply(record);
     }
@@ -96,7 +96,7 @@ final class VerifyPlanTest {
         mirror().request(100).request(200, "ord.*");
         assertThat(due())
                 .containsExactly(
-                        new VerifyPlan.Due(PLACE, VerifyPass.begin(GENERATION, 200), LEADER_EPOCH, 1_200, null));
+                        new VerifyPlan.Due(PARTITION, VerifyPass.begin(GENERATION, 200), LEADER_EPOCH, 1_200, null));
         record(only().within(0, 50).ended(NOW));
         assertThat(due()).isEmpty();
         assertThat(request(300).only()).isEqualTo(VerifyPass.begin(GENERATION, 300));
@@ -135,7 +135,7 @@ final class VerifyPlanTest {
         mirror("verify.interval", "7d", "verify.bytes.per.second", "5000");
         assertThat(due())
                 .containsExactly(
-                        new VerifyPlan.Due(PLACE, VerifyPass.begin(GENERATION, NOW), LEADER_EPOCH, 5_000, null));
+                        new VerifyPlan.Due(PARTITION, VerifyPass.begin(GENERATION, NOW), LEADER_EPOCH, 5_000, null));
         record(VerifyPass.begin(GENERATION, NOW - 6 * DAY).within(0, 50).ended(NOW));
         assertThat(due()).isEmpty();
         record(VerifyPass.begin(GENERATION, NOW - 7 * DAY).within(0, 50).ended(NOW));

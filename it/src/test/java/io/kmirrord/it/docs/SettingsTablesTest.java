@@ -3,7 +3,7 @@ package io.kmirrord.it.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.bridge.kafka.ops.Settings;
+import io.kmirrord.bridge.kafka.ops.OperationSettings;
 import io.kmirrord.bridge.server.ServerConfig;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.config.DaemonSetting;
@@ -70,7 +70,7 @@ final class SettingsTablesTest {
     void theBridgeKnowsTheKeysOfItsTable() throws IOException {
         Map<String, String> table = table("storage-bridge.md");
         Set<String> known = new HashSet<>(ServerConfig.KEYS);
-        known.addAll(Settings.KEYS);
+        known.addAll(OperationSettings.KEYS);
         assertThat(table.keySet()).containsExactlyInAnyOrderElementsOf(known);
         Map<String, String> written = new HashMap<>();
         table.forEach((key, value) -> {
@@ -78,8 +78,8 @@ final class SettingsTablesTest {
                 written.put(key, value);
             }
         });
-        assertThat(ServerConfig.parse(written, Settings.KEYS)).isEqualTo(ServerConfig.parse(Map.of(), Set.of()));
-        assertThat(Settings.of(written)).isEqualTo(Settings.DEFAULT);
+        assertThat(ServerConfig.parse(written, OperationSettings.KEYS)).isEqualTo(ServerConfig.parse(Map.of(), Set.of()));
+        assertThat(OperationSettings.of(written)).isEqualTo(OperationSettings.DEFAULT);
     }
 
     @Test

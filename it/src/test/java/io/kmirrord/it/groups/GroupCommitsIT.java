@@ -10,7 +10,7 @@ import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.ProducerCommits;
-import io.kmirrord.daemon.sync.groups.Refusal;
+import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.UnfitCommitException;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
@@ -111,10 +111,10 @@ class GroupCommitsIT {
                         places.consumer("g-consumer", "auto.offset.reset", "earliest", "group.protocol", "consumer")) {
             join(classic);
             join(modern);
-            Map<String, Refusal> refused =
+            Map<String, CommitRefusal> refused =
                     commits.commit(at(10, "g-classic", "g-consumer", "g-empty")).join();
             assertThat(refused).containsOnlyKeys("g-classic", "g-consumer");
-            assertThat(refused.values()).allMatch(Refusal::hasMembers);
+            assertThat(refused.values()).allMatch(CommitRefusal::hasMembers);
             assertThat(places.all("g-classic")).isEmpty();
             awaitCommitted("g-empty", 10);
             GroupList listed = groups().list().join();
@@ -171,7 +171,7 @@ class GroupCommitsIT {
                 // Longer than offset.metadata.max.bytes, which the source may have set higher.
                 "g-note", Map.of(PARTITION, new OffsetAndMetadata(10, "x".repeat(5_000)), other, sound));
         ProducerCommits commits = commits("unfit");
-        Map<String, Refusal> refused = null;
+        Map<String, CommitRefusal> refused = null;
         // One for the group without a name, one for the other as a whole, one for its topic.
         for (int attempt = 0; refused == null && attempt <= 3; attempt++) {
             commits.begin().join();

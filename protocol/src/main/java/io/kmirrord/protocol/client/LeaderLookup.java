@@ -83,10 +83,10 @@ final class LeaderLookup<Q, A> {
                 byLeader.computeIfAbsent(leader, id -> new HashMap<>()).put(partition, q);
             }
         });
-        List<CompletableFuture<Void>> asked = new ArrayList<>();
-        byLeader.forEach((brokerId, part) -> asked.add(ask(brokerId, part)));
+        List<CompletableFuture<Void>> requested = new ArrayList<>();
+        byLeader.forEach((brokerId, part) -> requested.add(ask(brokerId, part)));
         Futures.onDone(
-                CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new)),
+                CompletableFuture.allOf(requested.toArray(CompletableFuture<?>[]::new)),
                 all -> loop.execute(() -> next(pending, attempt)),
                 result::completeExceptionally);
     }
@@ -126,9 +126,9 @@ final class LeaderLookup<Q, A> {
         return listed ? Errors.LEADER_NOT_AVAILABLE : Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
-    private void next(Map<TopicPartition, Q> asked, int attempt) {
+    private void next(Map<TopicPartition, Q> requested, int attempt) {
         Map<TopicPartition, Q> again = new HashMap<>();
-        asked.forEach((partition, q) -> {
+        requested.forEach((partition, q) -> {
             A answer = answers.get(partition);
             if (answer != null && worthRepeating(question.errorOf(answer), attempt)) {
                 again.put(partition, q);

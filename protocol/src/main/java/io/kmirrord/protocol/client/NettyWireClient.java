@@ -73,13 +73,13 @@ public final class NettyWireClient implements WireClient {
     @Override
     public CompletableFuture<Map<TopicPartition, ListedOffset>> listOffsets(
             Map<TopicPartition, OffsetSpec> partitions) {
-        return lookUp(partitions, new ListOffsetsQuestion(links, config.requestTimeout()));
+        return lookUp(partitions, new ListOffsetsLookup(links, config.requestTimeout()));
     }
 
     @Override
     public CompletableFuture<Map<TopicPartition, EpochEnd>> endOffsetsForEpoch(
             Map<TopicPartition, EpochQuery> partitions) {
-        return lookUp(partitions, new EpochEndQuestion(links, config.requestTimeout()));
+        return lookUp(partitions, new EpochEndLookup(links, config.requestTimeout()));
     }
 
     private <Q, A> CompletableFuture<Map<TopicPartition, A>> lookUp(

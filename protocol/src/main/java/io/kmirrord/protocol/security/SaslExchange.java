@@ -109,10 +109,10 @@ final class SaslExchange {
 
     /** Its hash is computed this often, and a hostile broker may ask for 2^31 - 1. */
     private void checkIterations(byte[] serverFirst) throws SaslException {
-        int asked = new ScramMessages.ServerFirstMessage(serverFirst).iterations();
+        int requested = new ScramMessages.ServerFirstMessage(serverFirst).iterations();
         int most = ScramMechanism.forMechanismName(mechanism).maxIterations();
-        if (asked > most) {
-            throw new SaslException("the broker asks for " + asked + " SCRAM iterations; accepted: at most " + most);
+        if (requested > most) {
+            throw new SaslException("the broker asks for " + requested + " SCRAM iterations; accepted: at most " + most);
         }
     }
 

@@ -43,7 +43,7 @@ public final class KafkaProgressReader implements ProgressReader {
     private static final long RECENT_MS = 5 * 60_000L;
 
     private final Map<Long, CompletableFuture<?>> open = new ConcurrentHashMap<>();
-    private final AtomicLong asked = new AtomicLong();
+    private final AtomicLong requested = new AtomicLong();
     private final ProgressCodec codec = new ProgressCodec();
     private final ExecutorService executor =
             Executors.newSingleThreadExecutor(task -> Threads.daemon("kmirrord-progress-reader", task));
@@ -58,7 +58,7 @@ public final class KafkaProgressReader implements ProgressReader {
     @Override
     public CompletableFuture<Map<PartitionId, ProgressHistory>> lastHour(@Nullable String mirror) {
         CompletableFuture<Map<PartitionId, ProgressHistory>> answer = new CompletableFuture<>();
-        long id = asked.incrementAndGet();
+        long id = requested.incrementAndGet();
         open.put(id, answer);
         try {
             executor.execute(() -> answer(mirror, answer));

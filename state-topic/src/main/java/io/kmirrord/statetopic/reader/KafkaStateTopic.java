@@ -32,7 +32,7 @@ final class KafkaStateTopic implements StateTopic {
     private final PreparedTopic topic;
     private final Duration timeout;
     private final ViewThread thread;
-    private final TopicMonitor lookout;
+    private final TopicMonitor monitor;
     private final RecordIntake intake;
     private final Set<Integer> readable;
     private final Thread runner;
@@ -42,14 +42,14 @@ final class KafkaStateTopic implements StateTopic {
             PreparedTopic topic,
             Duration timeout,
             ViewThread thread,
-            TopicMonitor lookout,
+            TopicMonitor monitor,
             RecordIntake intake,
             Set<Integer> readable,
             Thread runner) {
         this.topic = topic;
         this.timeout = timeout;
         this.thread = thread;
-        this.lookout = lookout;
+        this.monitor = monitor;
         this.intake = intake;
         this.readable = Set.copyOf(readable);
         this.runner = runner;
@@ -111,7 +111,7 @@ final class KafkaStateTopic implements StateTopic {
             return answer;
         }
         long deadlineMs = ViewThread.nowMs() + timeout.toMillis();
-        Barrier barrier = new Barrier(partitions, ledOnly, deadlineMs, failure -> {
+        ReadBarrier barrier = new ReadBarrier(partitions, ledOnly, deadlineMs, failure -> {
             if (failure == null) {
                 answer(question, answer);
             } else {
@@ -152,7 +152,7 @@ final class KafkaStateTopic implements StateTopic {
 
     @Override
     public CompletableFuture<Map<Integer, Integer>> leaders() {
-        return lookout.leaders();
+        return monitor.leaders();
     }
 
     @Override

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /** Opens the topic on the thread that reads it from then on. */
 public final class Opening {
     private static final Logger LOG = LoggerFactory.getLogger(Opening.class);
-    private static final Duration LOOK_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration CLOSE = Duration.ofMillis(500);
     private static final long PATIENCE_MS = 30_000;
@@ -92,24 +92,24 @@ public final class Opening {
 
     private void serve(Admin admin) {
         PreparedTopic topic = new TopicSetup(admin, config, answers.deadline()).prepare(create);
-        TopicMonitor lookout = new TopicMonitor(admin, config, LOOK_TIMEOUT);
-        Set<Integer> partitions = partitions(lookout);
-        Map<Integer, Long> starts = offsets(lookout, partitions, OffsetSpec.earliest());
+        TopicMonitor monitor = new TopicMonitor(admin, config, CHECK_TIMEOUT);
+        Set<Integer> partitions = partitions(monitor);
+        Map<Integer, Long> starts = offsets(monitor, partitions, OffsetSpec.earliest());
         RecordIntake intake = new RecordIntake();
-        HealthJudge judge = new HealthJudge(config.stateTopic(), topic.id(), starts, PATIENCE_MS);
+        HealthRules judge = new HealthRules(config.stateTopic(), topic.id(), starts, PATIENCE_MS);
         try (LogReader reader =
                 new LogReader(AnswerLimit.of(new KafkaConsumer<byte[], byte[]>(ClientSettings.consumer(config))))) {
             reader.begin(config.stateTopic(), starts);
             Optional<HangingTransactions> transactions = config.isOfDaemon()
                     ? Optional.of(new HangingTransactions(
-                            admin, config.stateTopic(), Math.toIntExact(LOOK_TIMEOUT.toMillis())))
+                            admin, config.stateTopic(), Math.toIntExact(CHECK_TIMEOUT.toMillis())))
                     : Optional.empty();
-            ViewThread thread = new ViewThread(reader, lookout, judge, intake, transactions);
+            ViewThread thread = new ViewThread(reader, monitor, judge, intake, transactions);
             KafkaStateTopic client = new KafkaStateTopic(
-                    topic, config.timeout(), thread, lookout, intake, partitions, Thread.currentThread());
+                    topic, config.timeout(), thread, monitor, intake, partitions, Thread.currentThread());
             readAll(client, thread);
             if (partitions.contains(StatePartitions.of(FormatCheck.RECORD.key()))) {
-                checkFormat(client, thread, intake, lookout, partitions);
+                checkFormat(client, thread, intake, monitor, partitions);
             }
             checkIdentity(topic, intake);
             LOG.info("Opened topic {} (id {}): {} records", config.stateTopic(), topic.id(), intake.read());
@@ -132,18 +132,18 @@ public final class Opening {
         }
     }
 
-    private Set<Integer> partitions(TopicMonitor lookout) {
+    private Set<Integer> partitions(TopicMonitor monitor) {
         Set<Integer> all = IntStream.range(0, StatePartitions.COUNT).boxed().collect(Collectors.toSet());
         if (readableOnly) {
-            all.retainAll(answers.get(lookout.leaders(), "asking for leaders of topic " + config.stateTopic())
+            all.retainAll(answers.get(monitor.leaders(), "asking for leaders of topic " + config.stateTopic())
                     .keySet());
         }
         return all;
     }
 
-    private Map<Integer, Long> offsets(TopicMonitor lookout, Set<Integer> partitions, OffsetSpec spec) {
+    private Map<Integer, Long> offsets(TopicMonitor monitor, Set<Integer> partitions, OffsetSpec spec) {
         Map<Integer, Long> offsets = new TreeMap<>();
-        lookout.listOffsets(partitions, spec)
+        monitor.listOffsets(partitions, spec)
                 .forEach((partition, answer) -> offsets.put(
                         partition,
                         answers.get(
@@ -166,12 +166,12 @@ public final class Opening {
     }
 
     private void checkFormat(
-            StateTopic client, ViewThread thread, RecordIntake intake, TopicMonitor lookout, Set<Integer> partitions) {
+            StateTopic client, ViewThread thread, RecordIntake intake, TopicMonitor monitor, Set<Integer> partitions) {
         boolean untouched = false;
         if (magic(intake).isEmpty() && !intake.holdsRecords()) {
             // Asked before the next read: what another daemon writes after this question is read or not, and proves
             // nothing.
-            untouched = offsets(lookout, partitions, OffsetSpec.latest()).values().stream()
+            untouched = offsets(monitor, partitions, OffsetSpec.latest()).values().stream()
                     .allMatch(end -> end == 0);
             readAll(client, thread);
         }

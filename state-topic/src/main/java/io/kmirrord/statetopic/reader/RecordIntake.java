@@ -55,12 +55,12 @@ final class RecordIntake {
 
     private Decoded decode(ConsumerRecord<byte[], byte[]> record) {
         Decoded decoded = codec.decode(record.key(), record.value(), record.timestamp());
-        int place = decoded instanceof Decoded.Known it
+        int expected = decoded instanceof Decoded.Known it
                 ? StatePartitions.of(it.record().key())
                 : record.partition();
-        return place == record.partition()
+        return expected == record.partition()
                 ? decoded
                 // Readers that wait for its own partition would not see it, and no tombstone would end it.
-                : new Decoded.Unreadable(Decoded.Cause.MALFORMED, "its key belongs into partition " + place);
+                : new Decoded.Unreadable(Decoded.Cause.MALFORMED, "its key belongs into partition " + expected);
     }
 }

@@ -76,11 +76,11 @@ final class TopicMemory {
 
     /** Whole or not at all, and on disk before anything is done for the topic. */
     private void remember(Uuid id) throws IOException {
-        Path place = file.toAbsolutePath();
-        Path written = Files.createTempFile(Files.createDirectories(place.getParent()), topic, ".tmp");
+        Path absolute = file.toAbsolutePath();
+        Path written = Files.createTempFile(Files.createDirectories(absolute.getParent()), topic, ".tmp");
         try {
             Durable.write(written, id + "\n");
-            Durable.rename(written, place);
+            Durable.rename(written, absolute);
         } finally {
             Files.deleteIfExists(written);
         }

@@ -34,13 +34,13 @@ final class TopicMonitor {
 
     private final Admin admin;
     private final StateTopicConfig config;
-    private final int lookTimeoutMs;
+    private final int checkTimeoutMs;
 
-    /** @param lookTimeout how long one question of a look may take */
-    TopicMonitor(Admin admin, StateTopicConfig config, Duration lookTimeout) {
+    /** @param checkTimeout how long one question of a look may take */
+    TopicMonitor(Admin admin, StateTopicConfig config, Duration checkTimeout) {
         this.admin = admin;
         this.config = config;
-        this.lookTimeoutMs = Math.toIntExact(lookTimeout.toMillis());
+        this.checkTimeoutMs = Math.toIntExact(checkTimeout.toMillis());
     }
 
     /**
@@ -48,23 +48,23 @@ final class TopicMonitor {
      *
      * @param read next offset to read, by partition
      */
-    CompletableFuture<TopicObservation> look(Map<Integer, Long> read) {
+    CompletableFuture<TopicObservation> check(Map<Integer, Long> read) {
         Map<Integer, Long> before = Map.copyOf(read);
-        return describe(lookTimeoutMs)
-                .thenCompose(found -> found.map(topic -> look(topic, before))
+        return describe(checkTimeoutMs)
+                .thenCompose(found -> found.map(topic -> check(topic, before))
                         .orElseGet(() -> CompletableFuture.completedFuture(
                                 new TopicObservation("", Optional.empty(), Set.of(), before, Map.of(), Map.of()))))
                 .exceptionally(error -> TopicObservation.failed(problem(error).text()));
     }
 
-    private CompletableFuture<TopicObservation> look(TopicDescription topic, Map<Integer, Long> before) {
+    private CompletableFuture<TopicObservation> check(TopicDescription topic, Map<Integer, Long> before) {
         Set<Integer> leaderless = leaderless(topic);
-        Set<Integer> asked = new HashSet<>(before.keySet());
+        Set<Integer> requested = new HashSet<>(before.keySet());
         // They would not answer before the time is up.
-        asked.removeAll(leaderless);
-        return offsets(asked, OffsetSpec.earliest())
+        requested.removeAll(leaderless);
+        return offsets(requested, OffsetSpec.earliest())
                 .thenCombine(
-                        offsets(asked, OffsetSpec.latest()),
+                        offsets(requested, OffsetSpec.latest()),
                         (starts, ends) -> new TopicObservation(
                                 "", Optional.of(topic.topicId()), leaderless, before, starts, ends));
     }
@@ -79,9 +79,9 @@ final class TopicMonitor {
     /** Returns the offsets of the partitions that answer. Those of partitions that do not are left out. */
     private CompletableFuture<Map<Integer, Long>> offsets(Set<Integer> partitions, OffsetSpec spec) {
         Map<Integer, Long> offsets = new ConcurrentHashMap<>();
-        return CompletableFuture.allOf(listOffsets(partitions, spec, lookTimeoutMs).entrySet().stream()
-                        .map(asked -> asked.getValue()
-                                .handle((offset, error) -> error == null ? offsets.put(asked.getKey(), offset) : null))
+        return CompletableFuture.allOf(listOffsets(partitions, spec, checkTimeoutMs).entrySet().stream()
+                        .map(requested -> requested.getValue()
+                                .handle((offset, error) -> error == null ? offsets.put(requested.getKey(), offset) : null))
                         .toArray(CompletableFuture[]::new))
                 .thenApply(done -> Map.copyOf(offsets));
     }
@@ -89,8 +89,8 @@ final class TopicMonitor {
     /** Asks for offsets that are below the HW; each partition answers, or fails, on its own. */
     Map<Integer, CompletableFuture<Long>> listOffsets(Collection<Integer> partitions, OffsetSpec spec) {
         int timeoutMs = Math.toIntExact(config.timeout().toMillis());
-        return new OffsetQuestion(
-                        asked -> listOffsets(asked, spec, timeoutMs), partitions, Deadline.in(config.timeout()), PAUSE)
+        return new OffsetLookup(
+                        requested -> listOffsets(requested, spec, timeoutMs), partitions, Deadline.in(config.timeout()), PAUSE)
                 .ask();
     }
 

@@ -26,43 +26,43 @@ final class ViewThread {
     private static final Logger LOG = LoggerFactory.getLogger(ViewThread.class);
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(200);
-    private static final long LOOK_EVERY_MS = 2_000;
-    private static final long LOOK_AGAIN_MS = 300;
+    private static final long CHECK_EVERY_MS = 2_000;
+    private static final long CHECK_AGAIN_MS = 300;
     /** No transaction of a daemon that lives takes as long. */
     private static final long HIDDEN_MS = 15_000;
 
     private static final long ABORT_AGAIN_MS = 10_000;
 
     private final LogReader reader;
-    private final TopicMonitor lookout;
-    private final HealthJudge judge;
+    private final TopicMonitor monitor;
+    private final HealthRules judge;
     private final RecordIntake intake;
     private final Optional<HangingTransactions> transactions;
     private final Inbox inbox = new Inbox();
-    private final Barriers barriers = new Barriers();
+    private final ReadBarriers barriers = new ReadBarriers();
     private final List<Listener> listeners = new ArrayList<>();
     private volatile Health health = Health.HEALTHY;
     private String lastFailure = "";
     private Optional<AuthorizationException> refusal = Optional.empty();
     private volatile Set<Integer> leaderless = Set.of();
-    private boolean looking;
+    private boolean checking;
     private boolean vanished;
-    private long nextLookMs;
+    private long nextCheckMs;
     private long nextAbortMs;
 
     /** @param transactions aborts those that dead daemons left open; empty for who does not act on the topic */
     ViewThread(
             LogReader reader,
-            TopicMonitor lookout,
-            HealthJudge judge,
+            TopicMonitor monitor,
+            HealthRules judge,
             RecordIntake intake,
             Optional<HangingTransactions> transactions) {
         this.reader = reader;
-        this.lookout = lookout;
+        this.monitor = monitor;
         this.judge = judge;
         this.intake = intake;
         this.transactions = transactions;
-        this.nextLookMs = nowMs() + LOOK_EVERY_MS;
+        this.nextCheckMs = nowMs() + CHECK_EVERY_MS;
         this.nextAbortMs = nowMs();
     }
 
@@ -87,18 +87,18 @@ final class ViewThread {
 
     void listen(Listener listener) {
         listeners.add(listener);
-        tell(listener, it -> it.changed(intake.view(), List.of()));
-        tell(listener, it -> it.health(health));
+        report(listener, it -> it.changed(intake.view(), List.of()));
+        report(listener, it -> it.health(health));
     }
 
-    void await(Barrier barrier, Set<Integer> partitions) {
+    void await(ReadBarrier barrier, Set<Integer> partitions) {
         if (health.state() == Health.State.LOST) {
             barrier.done(lost());
             return;
         }
         barriers.add(barrier, partitions);
         if (!leaderless.isEmpty()) {
-            nextLookMs = nowMs();
+            nextCheckMs = nowMs();
         }
     }
 
@@ -112,8 +112,8 @@ final class ViewThread {
             askForEnds();
             barriers.check(reader.read(), nowMs());
         }
-        if (!looking && nowMs() >= nextLookMs && health.state() != Health.State.LOST) {
-            look();
+        if (!checking && nowMs() >= nextCheckMs && health.state() != Health.State.LOST) {
+            check();
         }
     }
 
@@ -123,17 +123,17 @@ final class ViewThread {
         reader.advance();
         if (!records.isEmpty()) {
             StateView view = intake.view();
-            listeners.forEach(listener -> tell(listener, it -> it.changed(view, records)));
+            listeners.forEach(listener -> report(listener, it -> it.changed(view, records)));
         }
         turn.vanished().ifPresent(text -> {
             LOG.error("State topic: {}", text);
             judge.positionVanished(text);
             vanished = true;
-            nextLookMs = nowMs();
+            nextCheckMs = nowMs();
         });
         refusal =
                 turn.failure().filter(AuthorizationException.class::isInstance).map(AuthorizationException.class::cast);
-        turn.failure().map(lookout::unread).ifPresentOrElse(this::failed, () -> lastFailure = "");
+        turn.failure().map(monitor::unread).ifPresentOrElse(this::failed, () -> lastFailure = "");
     }
 
     /** Returns why the last turn was not allowed to read. */
@@ -154,7 +154,7 @@ final class ViewThread {
         if (ask.isEmpty()) {
             return;
         }
-        lookout.listOffsets(ask, OffsetSpec.latest()).forEach(this::whenAnswered);
+        monitor.listOffsets(ask, OffsetSpec.latest()).forEach(this::whenAnswered);
     }
 
     private void whenAnswered(int partition, CompletableFuture<Long> answer) {
@@ -162,18 +162,18 @@ final class ViewThread {
             if (error == null) {
                 barriers.answered(partition, end);
             } else {
-                barriers.refused(partition, lookout.problem(error));
+                barriers.refused(partition, monitor.problem(error));
             }
         }));
     }
 
-    private void look() {
-        looking = true;
+    private void check() {
+        checking = true;
         // Later ones may wait for what a new leader has taken meanwhile.
-        List<Barrier> waiting = barriers.open();
-        CompletableFuture<Void> unused = lookout.look(reader.read())
+        List<ReadBarrier> waiting = barriers.open();
+        CompletableFuture<Void> unused = monitor.check(reader.read())
                 .thenAccept(seen -> execute(() -> {
-                    looking = false;
+                    checking = false;
                     // Twice in a row: an election is over by then.
                     Set<Integer> lasting = new HashSet<>(seen.leaderless());
                     lasting.retainAll(leaderless);
@@ -181,7 +181,7 @@ final class ViewThread {
                     barriers.leaderless(waiting, lasting);
                     judge(seen);
                     transactions.ifPresent(this::abortHidden);
-                    nextLookMs = nowMs() + (judge.inDoubt() ? LOOK_AGAIN_MS : LOOK_EVERY_MS);
+                    nextCheckMs = nowMs() + (judge.inDoubt() ? CHECK_AGAIN_MS : CHECK_EVERY_MS);
                 }));
     }
 
@@ -208,14 +208,14 @@ final class ViewThread {
         if (health.state() == Health.State.LOST) {
             barriers.failAll(lost());
         }
-        listeners.forEach(listener -> tell(listener, it -> it.health(health)));
+        listeners.forEach(listener -> report(listener, it -> it.health(health)));
     }
 
     private StateTopicException lost() {
         return new StateTopicException(Reason.LOST, health.text());
     }
 
-    private static void tell(Listener listener, Consumer<Listener> call) {
+    private static void report(Listener listener, Consumer<Listener> call) {
         try {
             call.accept(listener);
         } catch (RuntimeException e) {

@@ -65,7 +65,7 @@ public final class TopicSetup {
         NewTopic missing = TopicSettings.state(config.stateTopic(), brokers.size());
         TopicDescription state = existing(missing, create).orElseThrow(() -> notFound());
         TopicFacts facts = facts(state);
-        TopicCheck check = TopicCheck.ofState(facts, brokers.size());
+        StateTopicCheck check = StateTopicCheck.ofState(facts, brokers.size());
         if (check.refusal().isPresent()) {
             throw new StateTopicException(Reason.WRONG_SETTINGS, check.refusal().get());
         }
@@ -83,7 +83,7 @@ public final class TopicSetup {
     private List<String> progress(int brokers, boolean create) {
         try {
             return existing(TopicSettings.progress(config.progressTopic(), brokers), create)
-                    .map(topic -> TopicCheck.ofProgress(facts(topic)).warnings())
+                    .map(topic -> StateTopicCheck.ofProgress(facts(topic)).warnings())
                     .orElse(List.of());
         } catch (StateTopicException e) {
             if (create || e.reason() != Reason.NOT_AUTHORIZED) {

@@ -46,7 +46,7 @@ final class DaemonDelivery implements Delivery {
     /** Acknowledged records of a transaction that is to be aborted: written again before that, and before all others. */
     private final List<ProducerRecord<byte[], byte[]>> again = new ArrayList<>();
 
-    private @Nullable PatientSender sender;
+    private @Nullable AsyncSender sender;
     private long pauseNs = FIRST_PAUSE_NS;
     private long transactionsAgainNs;
     private long nextCheckNs;
@@ -72,14 +72,14 @@ final class DaemonDelivery implements Delivery {
     }
 
     @Override
-    public Attempt attempt(List<Pending> writes) {
-        PatientSender current = sender;
+    public Attempt attempt(List<PendingWrite> writes) {
+        AsyncSender current = sender;
         // A write that still waits for its partition must not land behind a later one of the same key.
         boolean inTransaction = current == null
                 || (current.isIdle() && again.isEmpty() && nanos.getAsLong() - transactionsAgainNs >= 0);
         if (inTransaction) {
             Attempt attempt = transactions.attempt(writes);
-            if (!(attempt instanceof Attempt.Again again) || !Verdict.isSilence(again.cause())) {
+            if (!(attempt instanceof Attempt.Again again) || !WriteError.isSilence(again.cause())) {
                 leave(attempt instanceof Attempt.Done);
                 return attempt;
             }
@@ -96,15 +96,15 @@ final class DaemonDelivery implements Delivery {
             throw e;
         } catch (RuntimeException e) {
             // Such as a bootstrap name that cannot be resolved in an outage: no client can be made then.
-            return Verdict.of(e, config);
+            return WriteError.of(e, config);
         }
     }
 
-    private Attempt withoutTransaction(List<Pending> writes, boolean giveUp) {
-        PatientSender current = sender;
+    private Attempt withoutTransaction(List<PendingWrite> writes, boolean giveUp) {
+        AsyncSender current = sender;
         if (current == null) {
             LOG.warn("No transaction can be committed: topic {} is written without", config.stateTopic());
-            current = new PatientSender(factory.get(), config);
+            current = new AsyncSender(factory.get(), config);
             sender = current;
         }
         if (giveUp) {
@@ -113,7 +113,7 @@ final class DaemonDelivery implements Delivery {
             again.addAll(transactions.giveUp());
         }
         if (!again.isEmpty()) {
-            Pending first = new Pending(List.copyOf(again), new CompletableFuture<>());
+            PendingWrite first = new PendingWrite(List.copyOf(again), new CompletableFuture<>());
             Attempt attempt = current.send(List.of(first));
             if (!(attempt instanceof Attempt.HandedOver)) {
                 return attempt;
@@ -127,7 +127,7 @@ final class DaemonDelivery implements Delivery {
         return current.send(writes);
     }
 
-    private static boolean isAnswered(Pending write) {
+    private static boolean isAnswered(PendingWrite write) {
         try {
             write.done().get(ANSWER_MS, TimeUnit.MILLISECONDS);
         } catch (java.util.concurrent.TimeoutException e) {
@@ -159,7 +159,7 @@ final class DaemonDelivery implements Delivery {
     }
 
     private void leave(boolean committed) {
-        PatientSender before = sender;
+        AsyncSender before = sender;
         if (before != null && committed) {
             LOG.info("Transactions are committed again");
             sender = null;

@@ -11,7 +11,7 @@ interface Delivery extends AutoCloseable {
      *
      * @throws org.apache.kafka.common.errors.InterruptException if the thread is interrupted; nothing else
      */
-    Attempt attempt(List<Pending> writes);
+    Attempt attempt(List<PendingWrite> writes);
 
     /** How many writes may share an attempt. */
     int maxWrites();

@@ -34,8 +34,8 @@ final class PlainDelivery implements Delivery {
     }
 
     @Override
-    public Attempt attempt(List<Pending> writes) {
-        List<ProducerRecord<byte[], byte[]>> records = Pending.records(writes);
+    public Attempt attempt(List<PendingWrite> writes) {
+        List<ProducerRecord<byte[], byte[]>> records = PendingWrite.records(writes);
         try {
             Producer<byte[], byte[]> current = producer;
             if (current == null) {
@@ -56,7 +56,7 @@ final class PlainDelivery implements Delivery {
             throw e;
         } catch (ExecutionException | RuntimeException e) {
             close();
-            return Verdict.of(e, config) instanceof Attempt.Refused refused ? refused : late(Problems.unwrap(e));
+            return WriteError.of(e, config) instanceof Attempt.Refused refused ? refused : late(Problems.unwrap(e));
         }
     }
 

@@ -40,7 +40,7 @@ public final class QueuedWriter implements StateWriter {
     private final WriteQueue queue;
     private final Thread runner;
     private volatile boolean fenced;
-    private List<Pending> inHand = List.of();
+    private List<PendingWrite> inHand = List.of();
 
     private QueuedWriter(String name, StateTopicConfig config, Supplier<Health> health, Delivery delivery) {
         this.name = name;
@@ -84,7 +84,7 @@ public final class QueuedWriter implements StateWriter {
     public CompletableFuture<Void> write(List<StateRecord> records) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         try {
-            Pending pending = new Pending(Encoded.of(records, topicName, codec), done);
+            PendingWrite pending = new PendingWrite(Encoded.of(records, topicName, codec), done);
             if (!queue.offer(pending)) {
                 done.completeExceptionally(fenced ? fencedException() : closed());
             }
@@ -128,7 +128,7 @@ public final class QueuedWriter implements StateWriter {
     }
 
     /** Delivers a group, however often it takes. Each future is completed when it returns, unless the writer was closed. */
-    private void deliver(List<Pending> group) {
+    private void deliver(List<PendingWrite> group) {
         for (int failures = 1; ; failures++) {
             if (health.get().state() == Health.State.LOST) {
                 fail(group, new StateTopicException(Reason.LOST, health.get().text()));
@@ -159,7 +159,7 @@ public final class QueuedWriter implements StateWriter {
     }
 
     /** One write may be the reason why all were refused: each is tried alone then. */
-    private void refuse(List<Pending> group, StateTopicException failure) {
+    private void refuse(List<PendingWrite> group, StateTopicException failure) {
         if (group.size() > 1) {
             group.forEach(pending -> deliver(List.of(pending)));
         } else if (group.isEmpty()) {
@@ -169,7 +169,7 @@ public final class QueuedWriter implements StateWriter {
         }
     }
 
-    private boolean again(List<Pending> group, int failures, Throwable cause) {
+    private boolean again(List<PendingWrite> group, int failures, Throwable cause) {
         if (failures == 1) {
             LOG.warn("{} writes to the state topic are tried again: {}", group.size(), Problems.text(cause));
         }
@@ -180,7 +180,7 @@ public final class QueuedWriter implements StateWriter {
         return true;
     }
 
-    private static void fail(List<Pending> group, StateTopicException why) {
+    private static void fail(List<PendingWrite> group, StateTopicException why) {
         group.forEach(pending -> pending.done().completeExceptionally(why));
     }
 

@@ -62,7 +62,7 @@ final class TransactionalDelivery implements Delivery {
     }
 
     @Override
-    public Attempt attempt(List<Pending> writes) {
+    public Attempt attempt(List<PendingWrite> writes) {
         Producer<byte[], byte[]> current = producer;
         try {
             if (current == null) {
@@ -83,7 +83,7 @@ final class TransactionalDelivery implements Delivery {
         } catch (RuntimeException e) {
             return failedToStart(e);
         }
-        return writes.isEmpty() ? new Attempt.Done() : transaction(current, Pending.records(writes));
+        return writes.isEmpty() ? new Attempt.Done() : transaction(current, PendingWrite.records(writes));
     }
 
     /** Returns whether this writer ever fenced its predecessor. */
@@ -96,7 +96,7 @@ final class TransactionalDelivery implements Delivery {
         if (!(e instanceof TimeoutException)) {
             discard();
         }
-        return Verdict.of(e, config);
+        return WriteError.of(e, config);
     }
 
     private Attempt transaction(Producer<byte[], byte[]> current, List<ProducerRecord<byte[], byte[]>> records) {
@@ -117,13 +117,13 @@ final class TransactionalDelivery implements Delivery {
         } catch (InterruptException e) {
             throw e;
         } catch (RuntimeException e) {
-            if (Verdict.isSilence(e)) {
+            if (WriteError.isSilence(e)) {
                 // An abort would wait for the same answer: see giveUp.
                 discard();
             } else {
                 abort(current);
             }
-            return Verdict.of(e, config);
+            return WriteError.of(e, config);
         }
     }
 
@@ -133,7 +133,7 @@ final class TransactionalDelivery implements Delivery {
      * @return false if that is still not known
      */
     private static boolean commit(Producer<byte[], byte[]> current) {
-        for (int asked = 1; asked <= COMMITS; asked++) {
+        for (int requested = 1; requested <= COMMITS; requested++) {
             try {
                 current.commitTransaction();
                 return true;
@@ -142,7 +142,7 @@ final class TransactionalDelivery implements Delivery {
             } catch (InterruptException e) {
                 throw e;
             } catch (KafkaException e) {
-                if (asked == 1) {
+                if (requested == 1) {
                     throw e;
                 }
                 // The producer gave up meanwhile. An abort would wait for the same coordinator, while a failover waits

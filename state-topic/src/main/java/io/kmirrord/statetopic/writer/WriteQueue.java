@@ -15,7 +15,7 @@ final class WriteQueue {
     private static final long MAX_GROUP_BYTES = 2L << 20;
 
     private final int maxWrites;
-    private final Deque<Pending> pending = new ArrayDeque<>();
+    private final Deque<PendingWrite> pending = new ArrayDeque<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private boolean closed;
@@ -25,7 +25,7 @@ final class WriteQueue {
     }
 
     /** Returns whether it was taken: false once closed. */
-    boolean offer(Pending write) {
+    boolean offer(PendingWrite write) {
         lock.lock();
         try {
             if (closed) {
@@ -40,13 +40,13 @@ final class WriteQueue {
     }
 
     /** Waits for writes and returns as many as may go together, at least one; none once closed and empty. */
-    List<Pending> take() {
+    List<PendingWrite> take() {
         lock.lock();
         try {
             while (pending.isEmpty() && !closed) {
                 changed.await();
             }
-            List<Pending> group = new ArrayList<>();
+            List<PendingWrite> group = new ArrayList<>();
             long bytes = 0;
             while (group.size() < maxWrites && !pending.isEmpty()) {
                 bytes += pending.element().bytes();
@@ -91,10 +91,10 @@ final class WriteQueue {
     }
 
     /** Removes and returns what is there. */
-    List<Pending> rest() {
+    List<PendingWrite> rest() {
         lock.lock();
         try {
-            List<Pending> rest = List.copyOf(pending);
+            List<PendingWrite> rest = List.copyOf(pending);
             pending.clear();
             return rest;
         } finally {

@@ -88,9 +88,9 @@ final class DaemonDeliveryTest {
         producer.commitTransactionException = new TimeoutException("no coordinator");
     }
 
-    private static Pending write(int partition, String key) {
+    private static PendingWrite write(int partition, String key) {
         byte[] bytes = key.getBytes(java.nio.charset.StandardCharsets.UTF_8);
-        return new Pending(List.of(new ProducerRecord<>(TOPIC, partition, bytes, bytes)), new CompletableFuture<>());
+        return new PendingWrite(List.of(new ProducerRecord<>(TOPIC, partition, bytes, bytes)), new CompletableFuture<>());
     }
 
     private static List<String> keys(MockProducer<byte[], byte[]> producer) {
@@ -102,8 +102,8 @@ final class DaemonDeliveryTest {
     @Test
     void aCoordinatorThatIsGoneHoldsUpNoWriteAndALeaderlessPartitionItsOwnAlone() {
         loseCoordinator();
-        Pending led = write(1, "led");
-        Pending leaderless = write(2, "leaderless");
+        PendingWrite led = write(1, "led");
+        PendingWrite leaderless = write(2, "leaderless");
         assertThat(delivery.attempt(List.of(led, leaderless))).isInstanceOf(Attempt.HandedOver.class);
         plain.completeNext();
         assertThat(led.done()).isCompleted();
@@ -170,7 +170,7 @@ final class DaemonDeliveryTest {
     void aClientThatCannotBeMadeEndsNoWriter() {
         loseCoordinator();
         unresolved = true;
-        Pending write = write(1, "a");
+        PendingWrite write = write(1, "a");
         assertThat(delivery.attempt(List.of(write))).isInstanceOf(Attempt.Again.class);
         unresolved = false;
         transactional.add(producer(true));

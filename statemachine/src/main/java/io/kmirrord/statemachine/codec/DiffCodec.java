@@ -65,7 +65,7 @@ public final class DiffCodec {
 
     /** Returns how many bytes it took. */
     private static int put(Map<String, String> details, String key, Stream<String> lines, int before, int limit) {
-        StringBuilder told = new StringBuilder();
+        StringBuilder reported = new StringBuilder();
         int size = 0;
         int more = before;
         for (String line : lines.toList()) {
@@ -75,10 +75,10 @@ public final class DiffCodec {
                 more++;
             } else {
                 size = with;
-                told.append(line).append('\n');
+                reported.append(line).append('\n');
             }
         }
-        details.put(key, told.toString());
+        details.put(key, reported.toString());
         if (more > 0) {
             details.put(MORE + key, Integer.toString(more));
         }
@@ -142,18 +142,18 @@ public final class DiffCodec {
         Map<Subject, Integer> more = new EnumMap<>(Subject.class);
         for (Subject subject : subjects) {
             lines(details, subject.toString()).forEach(line -> differences.add(difference(subject, line)));
-            int untold = more(details, subject.toString());
-            if (untold > 0) {
-                more.put(subject, untold);
+            int omitted = more(details, subject.toString());
+            if (omitted > 0) {
+                more.put(subject, omitted);
             }
         }
         List<Unread> unread = new ArrayList<>();
         lines(details, UNREAD)
                 .forEach(line -> unread.add(
                         new Unread(string(line, 0), Side.valueOf(string(line, 1)), string(line, 2), string(line, 3))));
-        int untold = more(details, UNREAD);
-        if (untold > 0) {
-            unread.add(new Unread("others", Side.SOURCE, untold + " more could not be read", "see the first ones"));
+        int omitted = more(details, UNREAD);
+        if (omitted > 0) {
+            unread.add(new Unread("others", Side.SOURCE, omitted + " more could not be read", "see the first ones"));
         }
         return new DiffAnswer(subjects, differences, unread, more);
     }

@@ -32,17 +32,17 @@ public final class EpochExchange {
      *     none: then nothing of the epoch asked is common
      * @param endOffset where that epoch ends at the source
      */
-    public static Progress answer(LocalLog log, Ask asked, int epoch, long endOffset) {
+    public static Progress answer(LocalLog log, Ask requested, int epoch, long endOffset) {
         if (epoch < 0) {
-            return begin(log, log.startOfEpoch(asked.epoch()));
+            return begin(log, log.startOfEpoch(requested.epoch()));
         }
-        if (epoch == asked.epoch()) {
-            long common = Math.min(asked.candidate(), endOffset);
-            if (log.epochBefore(common) == epoch || common == asked.candidate()) {
+        if (epoch == requested.epoch()) {
+            long common = Math.min(requested.candidate(), endOffset);
+            if (log.epochBefore(common) == epoch || common == requested.candidate()) {
                 return new Agreed(Math.max(common, log.logStart()));
             }
             return begin(log, common);
         }
-        return begin(log, Math.min(Math.min(asked.candidate(), endOffset), log.endOfEpoch(epoch)));
+        return begin(log, Math.min(Math.min(requested.candidate(), endOffset), log.endOfEpoch(epoch)));
     }
 }

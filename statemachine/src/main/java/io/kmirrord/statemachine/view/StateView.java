@@ -265,10 +265,10 @@ public final class StateView {
 
     /** Returns the heartbeats, by node id. */
     public Map<Integer, RecordValue.Heartbeat> heartbeats() {
-        Map<Integer, RecordValue.Heartbeat> beats = new TreeMap<>();
-        others(RecordKey.Heartbeat.class, RecordValue.Heartbeat.class, (key, beat) -> true)
-                .forEach((key, beat) -> beats.put(key.nodeId(), beat));
-        return beats;
+        Map<Integer, RecordValue.Heartbeat> heartbeats = new TreeMap<>();
+        others(RecordKey.Heartbeat.class, RecordValue.Heartbeat.class, (key, heartbeat) -> true)
+                .forEach((key, heartbeat) -> heartbeats.put(key.nodeId(), heartbeat));
+        return heartbeats;
     }
 
     /** Returns what was saved before cuts and lies on some host, of deleted mirrors too; by mirror and id in order. */

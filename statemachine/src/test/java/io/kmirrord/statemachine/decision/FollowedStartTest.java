@@ -19,7 +19,7 @@ final class FollowedStartTest {
     private long delayMs = DAY;
 
     /** The source begins here now, and ends where the copy does. */
-    private void look(long sourceStart, long nowMs) {
+    private void check(long sourceStart, long nowMs) {
         followed = followed.next(
                 new FollowedStart.Logs(copyStart, copyEnd, sourceStart, copyEnd), settingSinceMs, delayMs, nowMs);
         copyStart = Math.max(copyStart, followed.mayStartAt());
@@ -51,54 +51,54 @@ final class FollowedStartTest {
 
     @Test
     void smallDeletionsAreFollowedAtOnce() {
-        look(10, NOW);
+        check(10, NOW);
         assertThat(followed.mayStartAt()).isEqualTo(10);
         assertThat(followed.heldSinceMs()).isZero();
     }
 
     @Test
     void aLargeOneWaitsForTheDelay() {
-        look(900, NOW);
+        check(900, NOW);
         heldSince(NOW);
-        look(900, NOW + DAY - 1);
+        check(900, NOW + DAY - 1);
         heldSince(NOW);
-        look(900, NOW + DAY);
+        check(900, NOW + DAY);
         assertThat(followed.mayStartAt()).isEqualTo(900);
     }
 
     @Test
     void aSecondMistakeWaitsAsLongAgainAlsoIfTheTopicHasGrownMeanwhile() {
-        look(600, NOW);
+        check(600, NOW);
         copyEnd = 1400;
-        look(1400, NOW + 23 * HOUR);
+        check(1400, NOW + 23 * HOUR);
         copyEnd = 2300;
-        look(1400, NOW + DAY);
+        check(1400, NOW + DAY);
         assertThat(followed.mayStartAt()).isEqualTo(600);
-        look(1400, NOW + DAY + 1);
+        check(1400, NOW + DAY + 1);
         heldSince(NOW + DAY + 1);
-        look(1400, NOW + 2 * DAY + 1);
+        check(1400, NOW + 2 * DAY + 1);
         assertThat(followed.mayStartAt()).isEqualTo(1400);
     }
 
     /** What was written there since does not make the mistake small. */
     @Test
     void aSecondMistakeDuringAnOutageWaitsAsLongAgain() {
-        look(1000, NOW);
+        check(1000, NOW);
         copyEnd = 2000;
-        look(1000, NOW + 10 * HOUR);
+        check(1000, NOW + 10 * HOUR);
         followed = followed.next(new FollowedStart.Logs(0, copyEnd, 2000, 4000), 0, DAY, NOW + 30 * HOUR);
         assertThat(followed.mayStartAt()).isEqualTo(1000);
     }
 
     @Test
     void smallDeletionsOfTheDelayAreDueWithIt() {
-        look(900, NOW);
+        check(900, NOW);
         for (int hour = 1; hour < 24; hour++) {
             copyEnd += 10;
-            look(900 + 10 * hour, NOW + hour * HOUR);
+            check(900 + 10 * hour, NOW + hour * HOUR);
             heldSince(NOW);
         }
-        look(1130, NOW + DAY);
+        check(1130, NOW + DAY);
         assertThat(followed.mayStartAt()).isEqualTo(1130);
     }
 
@@ -106,12 +106,12 @@ final class FollowedStartTest {
     @Test
     void theNextLeaderFollowsOnlyWhatWasHeldBackWhenItWasRecorded() {
         followed = FollowedStart.recorded(NOW, 900);
-        look(910, NOW + DAY);
+        check(910, NOW + DAY);
         assertThat(followed.mayStartAt()).isEqualTo(900);
-        look(910, NOW + DAY);
+        check(910, NOW + DAY);
         heldSince(NOW + DAY);
         followed = FollowedStart.recorded(NOW, 0);
-        look(950, NOW + DAY);
+        check(950, NOW + DAY);
         assertThat(followed.mayStartAt()).as("by an earlier release").isEqualTo(950);
     }
 
@@ -119,27 +119,27 @@ final class FollowedStartTest {
     @Test
     void aSettingThatWaitsHoldsBackWhatItDeletes() {
         settingSinceMs = NOW - 1;
-        look(10, NOW);
+        check(10, NOW);
         heldSince(NOW);
         settingSinceMs = 0;
-        look(10, NOW + 5);
+        check(10, NOW + 5);
         heldSince(NOW); // The setting was taken back, what it deleted is gone there.
 
         followed = FollowedStart.LEVEL;
         settingSinceMs = NOW - DAY;
-        look(10, NOW);
+        check(10, NOW);
         assertThat(followed.mayStartAt()).as("it is due").isEqualTo(10);
     }
 
     @Test
     void theMirrorsSettingsDecide() {
-        look(900, NOW);
+        check(900, NOW);
         delayMs = Long.MAX_VALUE; // on.source.shrink=keep
         copyStart = 950; // by retention here
-        look(990, NOW + 9 * DAY);
+        check(990, NOW + 9 * DAY);
         heldSince(NOW);
         delayMs = 0; // apply
-        look(990, NOW + 9 * DAY);
+        check(990, NOW + 9 * DAY);
         assertThat(followed.mayStartAt()).isEqualTo(990);
         assertThat(followed.heldSinceMs()).isZero();
     }

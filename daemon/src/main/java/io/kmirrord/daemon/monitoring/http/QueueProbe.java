@@ -30,9 +30,9 @@ public final class QueueProbe {
 
     /** Completes when the queue has run what was in it; a closed queue counts as moving, as its daemon is stopping. */
     synchronized CompletableFuture<Void> moved() {
-        CompletableFuture<Void> asked = pending;
-        if (asked != null && !asked.isDone()) {
-            return asked;
+        CompletableFuture<Void> requested = pending;
+        if (requested != null && !requested.isDone()) {
+            return requested;
         }
         CompletableFuture<Void> fresh = new CompletableFuture<>();
         pending = fresh;

@@ -61,13 +61,13 @@ public final class SnapshotCache {
             return null;
         }
         if (pending == null) {
-            CompletableFuture<DaemonSnapshot> asked;
+            CompletableFuture<DaemonSnapshot> requested;
             try {
-                asked = source.snapshot().toCompletableFuture();
+                requested = source.snapshot().toCompletableFuture();
             } catch (RuntimeException e) {
-                asked = CompletableFuture.failedFuture(e);
+                requested = CompletableFuture.failedFuture(e);
             }
-            pending = asked.whenComplete(this::answered);
+            pending = requested.whenComplete(this::answered);
             if (pending.isDone()) {
                 // It was answered before it could be remembered.
                 pending = null;

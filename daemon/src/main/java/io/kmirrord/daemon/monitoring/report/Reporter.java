@@ -4,7 +4,7 @@ package io.kmirrord.daemon.monitoring.report;
 import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.daemon.shard.EventQueue;
-import io.kmirrord.daemon.shard.Share;
+import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
@@ -43,7 +43,7 @@ public final class Reporter {
     private final Map<PartitionId, PartitionProgress> earlier = new HashMap<>();
 
     private final Stalls stalls = new Stalls();
-    private final Share share = new Share();
+    private final CpuShare share = new CpuShare();
     private List<ActorStatus> last = List.of();
     private long lastBytes;
     private long lastNanos = System.nanoTime();
@@ -72,18 +72,18 @@ public final class Reporter {
                 earlier.putAll(found);
             }
         });
-        queue.schedule(this::look, PROGRESS);
+        queue.schedule(this::check, PROGRESS);
         queue.repeat(() -> summarize(last), summaryInterval);
     }
 
-    private void look() {
+    private void check() {
         queue.then(statuses.get(), (all, problem) -> {
             try {
                 if (all != null) {
                     share.run(() -> report(all, System.currentTimeMillis()));
                 }
             } finally {
-                queue.schedule(this::look, share.pause(PROGRESS));
+                queue.schedule(this::check, share.pause(PROGRESS));
             }
         });
     }
@@ -91,7 +91,7 @@ public final class Reporter {
     private void report(List<ActorStatus> all, long nowMs) {
         last = all;
         long monotonicMs = System.nanoTime() / 1_000_000;
-        Map<PartitionId, String> still = stalls.look(all, monotonicMs);
+        Map<PartitionId, String> still = stalls.check(all, monotonicMs);
         String standstill = stalls.report(monotonicMs);
         if (standstill != null) {
             LOG.warn(standstill);
@@ -99,7 +99,7 @@ public final class Reporter {
         List<PartitionProgress> changed = new ArrayList<>();
         for (ActorStatus status : all) {
             PartitionProgress now = withEarlier(
-                    progress(status, still.getOrDefault(status.place().id(), ""), nowMs));
+                    progress(status, still.getOrDefault(status.partition().id(), ""), nowMs));
             PartitionProgress before = written.get(now.partition());
             if (before == null || differs(before, now) || nowMs - before.atMs() > REWRITE_MS) {
                 changed.add(now);
@@ -139,8 +139,8 @@ public final class Reporter {
     private static PartitionProgress progress(ActorStatus status, String still, long nowMs) {
         Progress copy = status.progress();
         return new PartitionProgress(
-                status.place().id(),
-                status.place().topic(),
+                status.partition().id(),
+                status.partition().topic(),
                 status.state() instanceof PartitionState.Led led ? led.core().leaderEpoch() : -1,
                 copy == null ? -1 : copy.sourceLogStart(),
                 copy == null ? -1 : copy.sourceHighWatermark(),

@@ -38,10 +38,10 @@ final class Stalls {
      * @param nowMs any clock that goes on
      * @return reasons of the partitions that stand still
      */
-    Map<PartitionId, String> look(List<ActorStatus> all, long nowMs) {
+    Map<PartitionId, String> check(List<ActorStatus> all, long nowMs) {
         Map<PartitionId, String> still = new HashMap<>();
         for (ActorStatus status : all) {
-            PartitionId id = status.place().id();
+            PartitionId id = status.partition().id();
             if (AT_REST.contains(status.state().name()) || isLevel(status)) {
                 seen.remove(id);
                 continue;
@@ -58,7 +58,7 @@ final class Stalls {
                 still.put(id, why);
                 // The watcher of a source logs once that it is away, not for each partition.
                 if (!before.reported() && status.sourceAwaySinceMs() < 0) {
-                    unreported.add(status.place() + " " + why);
+                    unreported.add(status.partition() + " " + why);
                     seen.put(id, new Seen(mark, before.sinceMs(), true));
                 }
             }

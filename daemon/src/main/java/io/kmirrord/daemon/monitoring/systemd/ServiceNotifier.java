@@ -54,7 +54,7 @@ public final class ServiceNotifier implements AutoCloseable {
             // Half of it, as sd_watchdog_enabled(3) asks for.
             long periodNanos = limit.toNanos() / 2;
             Future<?> unused = thread.scheduleAtFixedRate(
-                    () -> signOfLife(liveness), periodNanos, periodNanos, TimeUnit.NANOSECONDS);
+                    () -> heartbeat(liveness), periodNanos, periodNanos, TimeUnit.NANOSECONDS);
         });
     }
 
@@ -67,7 +67,7 @@ public final class ServiceNotifier implements AutoCloseable {
         send(new NotifyCommand(command.program(), STOPPING_DEADLINE), List.of("STOPPING=1", "STATUS=stopping"));
     }
 
-    private void signOfLife(Supplier<List<String>> liveness) {
+    private void heartbeat(Supplier<List<String>> liveness) {
         try {
             List<String> problems = liveness.get();
             if (problems.isEmpty()) {

@@ -43,14 +43,14 @@ public record AclPlan(
      * added too stays until none of them wants it; the one whose name sorts first removes it.
      */
     public static AclPlan of(AclSituation situation) {
-        AclMemory credible = situation.memory().only(acl -> AclBars.canBeAdded(acl, situation));
+        AclMemory credible = situation.memory().only(acl -> ExcludedAcls.canBeAdded(acl, situation));
         DaemonRights daemons = DaemonRights.of(situation.here(), credible, situation.ownTopics());
         Set<AclBinding> wanted = new HashSet<>();
         List<Skipped> skipped = new ArrayList<>();
         Set<AclBinding> missing = new HashSet<>();
         for (AclBinding acl : AclTexts.sorted(situation.source())) {
             if (situation.scope().means(acl)) {
-                AclReason blocked = AclBars.of(acl, situation, daemons).orElse(null);
+                AclReason blocked = ExcludedAcls.of(acl, situation, daemons).orElse(null);
                 if (blocked == null) {
                     wanted.add(acl);
                 } else {

@@ -14,21 +14,21 @@ import java.util.function.Supplier;
 /**
  * Follows the ACLs of one mirror's source within the scope that the mirror's settings declare, in rounds, for as long as this
  * daemon coordinates the mirror: read the state topic to its end, read both sides, decide, record, change. Nothing is written
- * while nothing changes. Confined to its rounds, one at a time, but for {@link #look}; blocks.
+ * while nothing changes. Confined to its rounds, one at a time, but for {@link #reader}; blocks.
  */
 public final class AclSync {
     /** Of reports. */
     public static final String SUBJECT = "acls";
 
     private final Rounds rounds;
-    private final AclComparison look;
+    private final AclReader reader;
     private final AclWrites writes;
     private final ReportWriter reports;
 
-    /** Makes a sync; parameters as those of {@link AclComparison}. */
+    /** Makes a sync; parameters as those of {@link AclReader}. */
     public AclSync(MirrorState state, Supplier<SourceAcls> source, ClusterAcls destination, Set<String> ownTopics) {
-        this.look = new AclComparison(state, source, destination, ownTopics);
-        this.writes = new AclWrites(state, destination, look);
+        this.reader = new AclReader(state, source, destination, ownTopics);
+        this.writes = new AclWrites(state, destination, reader);
         this.reports = new ReportWriter(state, SUBJECT);
         this.rounds = new Rounds("mirror " + state.mirror() + ": ACLs", this::round, reports::failed);
     }
@@ -37,13 +37,13 @@ public final class AclSync {
         return rounds;
     }
 
-    /** Decides what a sync of the declared scope would do, without any effect; see {@link AclComparison#look}. Thread-safe. */
-    public AclRound look() {
-        return look.look();
+    /** Decides what a sync of the declared scope would do, without any effect; see {@link AclReader#reader}. Thread-safe. */
+    public AclRound read() {
+        return reader.read();
     }
 
     private List<Skipped> round() {
-        AclRound done = writes.carryOut(look.round());
+        AclRound done = writes.carryOut(reader.round());
         AclFacts facts = done.facts();
         AclSettings settings = facts.settings();
         if (settings != null) {

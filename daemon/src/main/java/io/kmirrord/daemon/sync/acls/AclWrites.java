@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * second waits what is about the same requests as a refused one of the first: at no moment there are more rights than before and
  * after. Confined to one thread; blocks.
  */
-record AclWrites(MirrorState state, ClusterAcls destination, AclComparison look) {
+record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
     private static final Logger LOG = LoggerFactory.getLogger(AclWrites.class);
 
     /** Outcome of a round's changes. */
@@ -55,7 +55,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclComparison look)
         }
         // Before the change: whoever goes on after a crash must know what is not the destination's own.
         AclFacts recorded = record(round.facts(), plan.memory());
-        AclFacts present = look.facts();
+        AclFacts present = reader.facts();
         boolean syncs = present.stillSyncs(round.facts());
         Done done = new Done();
         if (syncs) {

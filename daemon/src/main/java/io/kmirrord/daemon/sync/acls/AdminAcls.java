@@ -76,7 +76,7 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
     public CompletableFuture<Boolean> mayAlter() {
         return admin.get()
                 .thenApply(made -> made.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true)))
-                .thenCompose(asked -> Answers.future(asked.authorizedOperations()))
+                .thenCompose(requested -> Answers.future(requested.authorizedOperations()))
                 .thenApply(operations -> operations == null || operations.contains(AclOperation.ALTER));
     }
 
@@ -100,10 +100,10 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
         Map<AclBindingFilter, AclBinding> filters = new HashMap<>();
         acls.forEach(acl -> filters.put(acl.toFilter(), acl));
         Map<AclBinding, CompletableFuture<Optional<AclRefusal>>> answers = new HashMap<>();
-        Map<AclBindingFilter, KafkaFuture<DeleteAclsResult.FilterResults>> asked =
+        Map<AclBindingFilter, KafkaFuture<DeleteAclsResult.FilterResults>> requested =
                 admin.deleteAcls(filters.keySet()).values();
         filters.forEach((filter, acl) -> {
-            KafkaFuture<DeleteAclsResult.FilterResults> future = asked.get(filter);
+            KafkaFuture<DeleteAclsResult.FilterResults> future = requested.get(filter);
             if (future != null) {
                 answers.put(acl, refusal(future.thenApply(AdminAcls::all)));
             }
@@ -127,8 +127,8 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
 
     /** What is no refusal fails the whole. */
     private static <T, V> CompletableFuture<V> answered(
-            CompletableFuture<T> asked, Function<T, V> answer, Function<AclRefusal, V> refused) {
-        return asked.handle((value, problem) -> {
+            CompletableFuture<T> requested, Function<T, V> answer, Function<AclRefusal, V> refused) {
+        return requested.handle((value, problem) -> {
             if (problem == null) {
                 return answer.apply(value);
             }

@@ -104,11 +104,11 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements 
     }
 
     private static CompletableFuture<Map<String, ConfigAnswer>> describe(Admin admin, List<String> topics) {
-        Map<ConfigResource, KafkaFuture<Config>> asked = admin.describeConfigs(
+        Map<ConfigResource, KafkaFuture<Config>> requested = admin.describeConfigs(
                         resources(topics), new DescribeConfigsOptions().includeSynonyms(true))
                 .values();
         return answers(
-                asked,
+                requested,
                 config -> Optional.of(new ConfigAnswer(configs(config), null)),
                 refusal -> new ConfigAnswer(null, refusal));
     }
@@ -140,11 +140,11 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements 
 
     /** Waits for all of them; an answer that is of no topic's own making fails the whole. */
     private static <T, V> CompletableFuture<Map<String, V>> answers(
-            Map<ConfigResource, KafkaFuture<T>> asked,
+            Map<ConfigResource, KafkaFuture<T>> requested,
             Function<T, Optional<V>> answered,
             Function<ConfigRefusal, V> refused) {
         Map<String, CompletableFuture<Optional<V>>> answers = new HashMap<>();
-        asked.forEach((resource, future) ->
+        requested.forEach((resource, future) ->
                 answers.put(resource.name(), Answers.future(future).handle((value, problem) -> {
                     if (problem == null) {
                         return answered.apply(value);

@@ -82,8 +82,8 @@ final class ConfigPlanner {
         // The source still has what was taken over: somebody changed it here, and what the source has is no mistake of
         // late.
         boolean changedHere = before != null && ConfigValues.same(before, target);
-        boolean asked = changedHere || settings.overrides().containsKey(key);
-        if (!asked && waits(key, target)) {
+        boolean requested = changedHere || settings.overrides().containsKey(key);
+        if (!requested && waits(key, target)) {
             take(key, before);
             return;
         }

@@ -45,14 +45,14 @@ record ConfigRound(ConfigFacts facts, Map<String, ConfigPlan> plans, List<Skippe
     }
 
     /** Topics whose configs at the source are needed. */
-    static Set<String> asked(ConfigFacts facts, Map<String, ConfigAnswer> here) {
-        Set<String> asked = new TreeSet<>();
+    static Set<String> requested(ConfigFacts facts, Map<String, ConfigAnswer> here) {
+        Set<String> requested = new TreeSet<>();
         facts.topics().forEach((name, topic) -> {
             if (topic.followed() && !topic.memory().remoteStorage() && configs(here.get(name)) != null) {
-                asked.add(name);
+                requested.add(name);
             }
         });
-        return asked;
+        return requested;
     }
 
     /** @param refused by topic and key, what the destination refused lately */

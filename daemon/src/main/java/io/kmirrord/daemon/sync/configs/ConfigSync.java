@@ -78,11 +78,11 @@ public final class ConfigSync {
         Map<String, ConfigAnswer> here =
                 await(() -> destination.read(before.topics().keySet()));
         ConfigFacts facts = remoteStorage(before, here);
-        Set<String> asked = ConfigRound.asked(facts, here);
+        Set<String> requested = ConfigRound.requested(facts, here);
         Map<String, ConfigAnswer> there = Map.of();
-        if (!asked.isEmpty()) {
+        if (!requested.isEmpty()) {
             ClusterConfigs present = source.get();
-            there = await(() -> present.read(asked));
+            there = await(() -> present.read(requested));
         }
         return ConfigRound.of(facts, settings, here, there, writes.refused(), state.nowMs());
     }

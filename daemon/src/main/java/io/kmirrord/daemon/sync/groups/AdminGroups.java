@@ -64,8 +64,8 @@ public final class AdminGroups implements ClusterGroups {
     public CompletableFuture<GroupList> list() {
         return admin.get()
                 .thenApply(Admin::listGroups)
-                .thenCompose(asked -> Answers.future(asked.valid())
-                        .thenCombine(Answers.future(asked.errors()), (groups, errors) -> {
+                .thenCompose(requested -> Answers.future(requested.valid())
+                        .thenCombine(Answers.future(requested.errors()), (groups, errors) -> {
                             Map<String, GroupList.Kind> kinds = new HashMap<>();
                             groups.forEach(group -> kinds.put(group.groupId(), kind(type, group)));
                             if (!groups.isEmpty()) {
@@ -86,7 +86,7 @@ public final class AdminGroups implements ClusterGroups {
      */
     static GroupList.Kind kind(GroupType type, GroupListing group) {
         boolean share = group.type()
-                .filter(told -> told == org.apache.kafka.common.GroupType.SHARE)
+                .filter(reported -> reported == org.apache.kafka.common.GroupType.SHARE)
                 .isPresent();
         if (share != (type == GroupType.SHARE)) {
             return GroupList.Kind.OTHER;
@@ -110,10 +110,10 @@ public final class AdminGroups implements ClusterGroups {
         return admin.get()
                 .thenCompose(made -> {
                     Optional<ListConsumerGroupOffsetsResult> all =
-                            together ? Optional.of(asked(made, groups)) : Optional.empty();
+                            together ? Optional.of(requested(made, groups)) : Optional.empty();
                     return gather(
                             groups,
-                            group -> Answers.future(all.orElseGet(() -> asked(made, Set.of(group)))
+                            group -> Answers.future(all.orElseGet(() -> requested(made, Set.of(group)))
                                     .partitionsToOffsetAndMetadata(group)),
                             (group, answer) -> offsets.put(group, committed(answer)),
                             failed::add);
@@ -121,7 +121,7 @@ public final class AdminGroups implements ClusterGroups {
                 .thenApply(nothing -> new GroupOffsets(offsets, failed.why, failed.denied));
     }
 
-    private static ListConsumerGroupOffsetsResult asked(Admin admin, Set<String> groups) {
+    private static ListConsumerGroupOffsetsResult requested(Admin admin, Set<String> groups) {
         Map<String, ListConsumerGroupOffsetsSpec> specs = new HashMap<>();
         groups.forEach(group -> specs.put(group, new ListConsumerGroupOffsetsSpec()));
         return admin.listConsumerGroupOffsets(specs);
@@ -134,9 +134,9 @@ public final class AdminGroups implements ClusterGroups {
         Failed failed = new Failed();
         return admin.get()
                 .thenApply(made -> made.listShareGroupOffsets(specs))
-                .thenCompose(asked -> gather(
+                .thenCompose(requested -> gather(
                         groups,
-                        group -> Answers.future(asked.partitionsToOffsetInfo(group)),
+                        group -> Answers.future(requested.partitionsToOffsetInfo(group)),
                         (group, answer) -> offsets.put(group, starts(answer)),
                         failed::add))
                 .thenApply(nothing -> new GroupOffsets(offsets, failed.why, failed.denied));
@@ -175,12 +175,12 @@ public final class AdminGroups implements ClusterGroups {
 
         /** A group that is gone has committed nothing, which is an answer. */
         void add(String group, Throwable problem) {
-            String told = String.valueOf(problem.getMessage());
+            String reported = String.valueOf(problem.getMessage());
             if (problem instanceof GroupAuthorizationException) {
                 denied.add(group);
-                why.put(group, told + "; grant Describe on the group to the principal that reads it there");
+                why.put(group, reported + "; grant Describe on the group to the principal that reads it there");
             } else if (!(problem instanceof GroupIdNotFoundException)) {
-                why.put(group, told);
+                why.put(group, reported);
             }
         }
     }
@@ -259,13 +259,13 @@ public final class AdminGroups implements ClusterGroups {
             Admin admin, Set<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
         Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
         partitions.forEach(partition -> specs.put(partition, spec));
-        ListOffsetsResult asked =
+        ListOffsetsResult requested =
                 admin.listOffsets(specs, new ListOffsetsOptions(isolation).timeoutMs(RANGES_TIMEOUT_MS));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         Map<TopicPartition, String> failed = new HashMap<>();
         return gather(
                         partitions,
-                        partition -> Answers.future(asked.partitionResult(partition)),
+                        partition -> Answers.future(requested.partitionResult(partition)),
                         (partition, answer) -> offsets.put(partition, answer.offset()),
                         (partition, problem) -> failed.put(partition, unread(problem)))
                 .thenApply(nothing -> new LogStarts(offsets, failed));
@@ -276,10 +276,10 @@ public final class AdminGroups implements ClusterGroups {
         if (problem instanceof TopicAuthorizationException) {
             return Problems.text(problem) + "; grant Describe on the topic to the principal that reads it";
         }
-        String told = problem instanceof TimeoutException
+        String reported = problem instanceof TimeoutException
                 ? "no answer in " + RANGES_TIMEOUT_MS / 1_000 + " s"
                 : Problems.text(problem);
-        return told + "; see whether the partition has a leader that answers";
+        return reported + "; see whether the partition has a leader that answers";
     }
 
     /** Completes when every answer is there; the takers are called one at a time. */

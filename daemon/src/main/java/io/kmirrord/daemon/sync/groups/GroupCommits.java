@@ -25,7 +25,7 @@ public interface GroupCommits extends AutoCloseable {
      *     nothing more is to be committed under this hold: fenced, or not known; with {@link UnfitCommitException} if all
      *     but the offsets of one group can be committed after another beginning
      */
-    CompletableFuture<Map<String, Refusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits);
+    CompletableFuture<Map<String, CommitRefusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits);
 
     /** Gives the id up; does not block. */
     @Override

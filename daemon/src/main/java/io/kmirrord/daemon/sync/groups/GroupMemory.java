@@ -67,7 +67,7 @@ final class GroupMemory {
     }
 
     /** Remembers a round whose commits are done. */
-    void remember(GroupRound round, GroupPlan plan, Map<String, Refusal> refused) {
+    void remember(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {
         plan.outcomes().forEach((pair, outcome) -> {
             if (outcome.taken() && !refused.containsKey(pair.group())) {
                 taken.put(pair, outcome.theirs());

@@ -34,17 +34,17 @@ record GroupPlan(
     record Pair(String group, TopicPartition partition) {}
 
     /** Position of a group in a partition after a round. */
-    enum MirrorPartition {
+    enum OffsetOwner {
         /** As at the source, as far as the copy has it. */
-        THE_SOURCES,
-        /** As {@link #THE_SOURCES}, or at a cut, once the commit is done. */
+        SOURCE,
+        /** As {@link #SOURCE}, or at a cut, once the commit is done. */
         COMMITTED,
         /** It has members here. */
         MEMBERS,
         /** It is further here than at the source. */
         AHEAD,
         /** Unknown so far: nothing is at the source, or the copy is behind. */
-        UNTOLD
+        UNKNOWN
     }
 
     /**
@@ -53,10 +53,10 @@ record GroupPlan(
      * @param theirs the source's offset, -1 if there is none
      * @param cutTo what the group was at beyond, of cuts that it has not followed; -1: it was not, or there was none
      */
-    record Outcome(MirrorPartition place, long theirs, long cutTo) {
+    record Outcome(OffsetOwner owner, long theirs, long cutTo) {
         /** Whether what the source had is taken over, or known to be left. */
         boolean taken() {
-            return theirs >= 0 && place != MirrorPartition.MEMBERS;
+            return theirs >= 0 && owner != OffsetOwner.MEMBERS;
         }
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import io.kmirrord.daemon.sync.groups.GroupPlan.MirrorPartition;
+import io.kmirrord.daemon.sync.groups.GroupPlan.OffsetOwner;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Outcome;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.StateName;
@@ -40,12 +40,12 @@ final class GroupRecords {
     private final GroupRound round;
     private final GroupFacts facts;
     private final GroupPlan plan;
-    private final Map<String, Refusal> refused;
+    private final Map<String, CommitRefusal> refused;
     private final Map<TopicPartition, List<CutOwed>> owing = new HashMap<>();
     private final Map<String, Set<String>> own = new HashMap<>();
 
     /** @param refused groups whose commits were */
-    GroupRecords(GroupRound round, GroupPlan plan, Map<String, Refusal> refused) {
+    GroupRecords(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {
         this.round = round;
         this.facts = round.facts();
         this.plan = plan;
@@ -66,15 +66,15 @@ final class GroupRecords {
 
     /** Whether the group is where it was decided to be. */
     private boolean done(Pair pair, Outcome outcome) {
-        return outcome.place() != MirrorPartition.MEMBERS
-                && (outcome.place() != MirrorPartition.COMMITTED || !refused.containsKey(pair.group()));
+        return outcome.owner() != OffsetOwner.MEMBERS
+                && (outcome.owner() != OffsetOwner.COMMITTED || !refused.containsKey(pair.group()));
     }
 
     private boolean hasOwnPlace(Pair pair, Outcome outcome) {
-        Refusal refusal = refused.get(pair.group());
-        return outcome.place() == MirrorPartition.MEMBERS
-                || outcome.place() == MirrorPartition.AHEAD
-                || (outcome.place() == MirrorPartition.COMMITTED && refusal != null && refusal.hasMembers());
+        CommitRefusal refusal = refused.get(pair.group());
+        return outcome.owner() == OffsetOwner.MEMBERS
+                || outcome.owner() == OffsetOwner.AHEAD
+                || (outcome.owner() == OffsetOwner.COMMITTED && refusal != null && refusal.hasMembers());
     }
 
     /** Returns what the round has seen to. */
@@ -185,7 +185,7 @@ final class GroupRecords {
         Outcome outcome = plan.outcomes().get(pair);
         return outcome != null
                 && outcome.theirs() >= 0
-                && outcome.place() != MirrorPartition.UNTOLD
+                && outcome.owner() != OffsetOwner.UNKNOWN
                 && done(pair, outcome);
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import io.kmirrord.daemon.sync.groups.GroupPlan.MirrorPartition;
+import io.kmirrord.daemon.sync.groups.GroupPlan.OffsetOwner;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Outcome;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.GroupOffset;
@@ -132,7 +132,7 @@ record GroupRound(
                 } else if (isLeft(pair, starts)) {
                     planner.outcome(
                             pair,
-                            outcome(pair, isActive(group) ? MirrorPartition.UNTOLD : MirrorPartition.THE_SOURCES));
+                            outcome(pair, isActive(group) ? OffsetOwner.UNKNOWN : OffsetOwner.SOURCE));
                 } else if (range != null && !kept.failed().containsKey(partition)) {
                     decide(planner, pair, reached(pair.partition(), range, kept), memory);
                 }
@@ -173,7 +173,7 @@ record GroupRound(
         }
         if (decision instanceof GroupOffset.Commit commit) {
             planner.commit(pair, commit(commit, theirs));
-            planner.outcome(pair, outcome(pair, MirrorPartition.COMMITTED));
+            planner.outcome(pair, outcome(pair, OffsetOwner.COMMITTED));
         } else if (decision instanceof GroupOffset.Leave leave) {
             leave(planner, pair, leave.reason());
         }
@@ -185,13 +185,13 @@ record GroupRound(
         switch (reason) {
             case GROUP_ACTIVE -> {
                 planner.active(pair);
-                planner.outcome(pair, outcome(pair, MirrorPartition.MEMBERS));
+                planner.outcome(pair, outcome(pair, OffsetOwner.MEMBERS));
             }
             case LOG_MOVED -> planner.logMoved(pair.partition());
             case LOCAL_AHEAD -> {
                 planner.ahead(pair);
                 boolean further = theirs != null && ours != null && theirs.offset() < ours.offset();
-                planner.outcome(pair, outcome(pair, further ? MirrorPartition.AHEAD : MirrorPartition.UNTOLD));
+                planner.outcome(pair, outcome(pair, further ? OffsetOwner.AHEAD : OffsetOwner.UNKNOWN));
             }
             case UP_TO_DATE -> {
                 if (theirs != null
@@ -199,22 +199,22 @@ record GroupRound(
                         && theirs.offset() == ours.offset()
                         && !theirs.metadata().equals(ours.metadata())) {
                     planner.commit(pair, commit(new GroupOffset.Commit(theirs.offset(), true), theirs));
-                    planner.outcome(pair, outcome(pair, MirrorPartition.COMMITTED));
+                    planner.outcome(pair, outcome(pair, OffsetOwner.COMMITTED));
                 } else {
-                    planner.outcome(pair, outcome(pair, MirrorPartition.THE_SOURCES));
+                    planner.outcome(pair, outcome(pair, OffsetOwner.SOURCE));
                 }
             }
             case NOT_AT_SOURCE, NOT_MIRRORING, WITHIN_LOG ->
-                planner.outcome(pair, outcome(pair, MirrorPartition.UNTOLD));
+                planner.outcome(pair, outcome(pair, OffsetOwner.UNKNOWN));
         }
     }
 
-    private Outcome outcome(Pair pair, MirrorPartition place) {
+    private Outcome outcome(Pair pair, OffsetOwner owner) {
         CommittedOffset theirs = committed(pair.group(), pair.partition());
         CommittedOffset ours = present(pair.group(), pair.partition());
         long cut = facts.cutTo(pair);
         return new Outcome(
-                place,
+                owner,
                 theirs == null ? -1 : theirs.offset(),
                 ours != null && cut >= 0 && cut < ours.offset() ? cut : -1);
     }

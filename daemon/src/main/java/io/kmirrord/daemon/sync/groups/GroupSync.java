@@ -83,7 +83,7 @@ public final class GroupSync implements AutoCloseable {
      *
      * @param round null if there was nothing to follow
      */
-    private record Ended(GroupFacts facts, @Nullable GroupRound round, GroupPlan plan, Map<String, Refusal> refused) {}
+    private record Ended(GroupFacts facts, @Nullable GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {}
 
     public GroupSync(Parts parts) {
         this.parts = parts;
@@ -116,7 +116,7 @@ public final class GroupSync implements AutoCloseable {
         replaced = Set.of();
         try {
             // Offsets that end the hold are left out by the next look, which decides anew.
-            Ended done = Calls.again(UnfitCommitException.class, () -> look(true));
+            Ended done = Calls.again(UnfitCommitException.class, () -> attempt(true));
             seen = done.round();
             return ended(done);
         } finally {
@@ -146,7 +146,7 @@ public final class GroupSync implements AutoCloseable {
     }
 
     /** @param mayBegin the id may be taken over, after which everything is read again */
-    private Ended look(boolean mayBegin) {
+    private Ended attempt(boolean mayBegin) {
         boolean held = parts.commits().holds();
         GroupFacts facts = parts.facts().without(replaced);
         if (!facts.mirrors()) {
@@ -156,7 +156,7 @@ public final class GroupSync implements AutoCloseable {
         GroupRound round = read(facts, source);
         GroupPlan plan = plan(round, source);
         if (findsReplaced(plan)) {
-            return look(mayBegin);
+            return attempt(mayBegin);
         }
         if (plan.commits().isEmpty() && progress(round, plan, Map.of()).isEmpty()) {
             return new Ended(facts, round, plan, Map.of());
@@ -165,7 +165,7 @@ public final class GroupSync implements AutoCloseable {
         if (mayBegin && (!held || plan.commits().isEmpty())) {
             return begin();
         }
-        Map<String, Refusal> refused = await(() -> parts.commits().commit(plan.commits()));
+        Map<String, CommitRefusal> refused = await(() -> parts.commits().commit(plan.commits()));
         List<StateRecord> progress = progress(round, plan, refused);
         // Where nothing was committed, nothing has proved the hold.
         if (!progress.isEmpty()
@@ -200,7 +200,7 @@ public final class GroupSync implements AutoCloseable {
 
     private Ended begin() {
         await(parts.commits()::begin);
-        return look(false);
+        return attempt(false);
     }
 
     private GroupRound read(GroupFacts facts, ClusterGroups source) {
@@ -223,7 +223,7 @@ public final class GroupSync implements AutoCloseable {
         return round.plan(starts, logs, kept, memory);
     }
 
-    private List<StateRecord> progress(GroupRound round, GroupPlan plan, Map<String, Refusal> refused) {
+    private List<StateRecord> progress(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {
         return new GroupRecords(round, plan, refused)
                 .records(parts.state().mirror(), parts.type(), parts.state().nowMs());
     }

@@ -93,7 +93,7 @@ final class OffsetRefresh {
         if (commits.isEmpty()) {
             return 0;
         }
-        Map<String, Refusal> refused = await(() -> parts.commits().commit(commits));
+        Map<String, CommitRefusal> refused = await(() -> parts.commits().commit(commits));
         LOG.debug(
                 "mirror {}: offsets of {} groups committed again, {} refused",
                 parts.state().mirror(),

@@ -77,7 +77,7 @@ public final class ProducerCommits implements GroupCommits {
     }
 
     @Override
-    public CompletableFuture<Map<String, Refusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
+    public CompletableFuture<Map<String, CommitRefusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
         return CompletableFuture.supplyAsync(() -> commitAll(commits), thread);
     }
 
@@ -90,14 +90,14 @@ public final class ProducerCommits implements GroupCommits {
         holds = true;
     }
 
-    private Map<String, Refusal> commitAll(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
+    private Map<String, CommitRefusal> commitAll(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
         Producer<byte[], byte[]> present = producer;
         if (present == null || !holds) {
             throw new IllegalStateException("group offsets are committed by another daemon, or a stop goes on");
         }
         try {
             unfit.tryAgain(nowMs());
-            Map<String, Refusal> refused = unfit.refusals(commits);
+            Map<String, CommitRefusal> refused = unfit.refusals(commits);
             List<String> some = new ArrayList<>();
             for (String group : commits.keySet()) {
                 some.add(group);
@@ -122,11 +122,11 @@ public final class ProducerCommits implements GroupCommits {
             Producer<byte[], byte[]> producer,
             List<String> groups,
             Map<String, Map<TopicPartition, OffsetAndMetadata>> commits,
-            Map<String, Refusal> refused) {
+            Map<String, CommitRefusal> refused) {
         if (!holds) {
             throw new IllegalStateException("what is left of the commits comes too late: they were given up");
         }
-        Refusal why = transaction(producer, groups, commits);
+        CommitRefusal why = transaction(producer, groups, commits);
         if (why == null) {
             return;
         }
@@ -135,7 +135,7 @@ public final class ProducerCommits implements GroupCommits {
             return;
         }
         for (String group : groups) {
-            Refusal single = transaction(producer, List.of(group), commits);
+            CommitRefusal single = transaction(producer, List.of(group), commits);
             if (single != null) {
                 refused.put(group, single);
             }
@@ -143,7 +143,7 @@ public final class ProducerCommits implements GroupCommits {
     }
 
     /** Returns why a group was refused, null if none was. */
-    private @Nullable Refusal transaction(
+    private @Nullable CommitRefusal transaction(
             Producer<byte[], byte[]> producer,
             List<String> groups,
             Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
@@ -156,10 +156,10 @@ public final class ProducerCommits implements GroupCommits {
             }
         } catch (CommitFailedException e) {
             producer.abortTransaction();
-            return Refusal.MEMBERS;
+            return CommitRefusal.MEMBERS;
         } catch (GroupAuthorizationException | TopicAuthorizationException e) {
             producer.abortTransaction();
-            return Refusal.because("the daemons' principal may not commit for it: " + e.getMessage()
+            return CommitRefusal.because("the daemons' principal may not commit for it: " + e.getMessage()
                     + "; grant it Read on the group and on the topic");
         }
         producer.commitTransaction();

@@ -40,11 +40,11 @@ public record RetainedRecords(ClusterConfigs configs) {
         partitions.forEach(partition -> keptSinceMs(answers.get(partition.topic()), nowMs)
                 .ifPresent(since ->
                         bySince.computeIfAbsent(since, time -> new HashSet<>()).add(partition)));
-        List<CompletableFuture<LogStarts>> asked = new ArrayList<>();
-        bySince.forEach((since, some) -> asked.add(source.logStarts(some, since)));
+        List<CompletableFuture<LogStarts>> requested = new ArrayList<>();
+        bySince.forEach((since, some) -> requested.add(source.logStarts(some, since)));
         Map<TopicPartition, Long> starts = new HashMap<>();
         Map<TopicPartition, String> failed = new HashMap<>();
-        for (CompletableFuture<LogStarts> answer : asked) {
+        for (CompletableFuture<LogStarts> answer : requested) {
             LogStarts found = await(() -> answer);
             starts.putAll(found.starts());
             failed.putAll(found.failed());

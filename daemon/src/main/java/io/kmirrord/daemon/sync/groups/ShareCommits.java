@@ -43,8 +43,8 @@ public final class ShareCommits implements GroupCommits {
     }
 
     @Override
-    public CompletableFuture<Map<String, Refusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
-        Map<String, Refusal> refused = new ConcurrentHashMap<>();
+    public CompletableFuture<Map<String, CommitRefusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
+        Map<String, CommitRefusal> refused = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> all = new ArrayList<>();
         commits.forEach((group, offsets) -> {
             Map<TopicPartition, Long> starts = new HashMap<>();
@@ -60,8 +60,8 @@ public final class ShareCommits implements GroupCommits {
         return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).thenApply(nothing -> refused);
     }
 
-    private static Refusal refusal(Throwable problem) {
-        return problem instanceof GroupNotEmptyException ? Refusal.MEMBERS : Refusal.because(text(problem));
+    private static CommitRefusal refusal(Throwable problem) {
+        return problem instanceof GroupNotEmptyException ? CommitRefusal.MEMBERS : CommitRefusal.because(text(problem));
     }
 
     private static String text(Throwable problem) {

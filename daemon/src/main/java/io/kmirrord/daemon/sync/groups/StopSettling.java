@@ -155,12 +155,12 @@ public final class StopSettling {
 
         private void attempt() {
             await(fence.apply(mirror));
-            Found found = look();
+            Found found = check();
             if (!found.commits().isEmpty()) {
                 holder = holder == null ? commits.apply(mirror) : holder;
                 await(holder.begin());
-                found = look();
-                Map<String, Refusal> refused = await(holder.commit(found.commits()));
+                found = check();
+                Map<String, CommitRefusal> refused = await(holder.commit(found.commits()));
                 if (!refused.isEmpty()) {
                     LOG.warn("mirror {}: offsets of groups stay outside of the log: {}", mirror, refused);
                 }
@@ -170,7 +170,7 @@ public final class StopSettling {
             }
         }
 
-        private Found look() {
+        private Found check() {
             Optional<GroupFacts> facts = await(topic.readToEnd(view -> GroupFacts.read(view, mirror, type)));
             if (facts.isEmpty()) {
                 return new Found(Map.of(), List.of());

@@ -75,7 +75,7 @@ final class UnfitCommits {
     }
 
     /** Returns why offsets are left out, by group; a group may have others that are not. */
-    Map<String, Refusal> refusals(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
+    Map<String, CommitRefusal> refusals(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
         Map<String, Map<String, String>> reasons = new HashMap<>();
         commits.forEach((group, offsets) -> offsets.keySet().forEach(partition -> {
             String why = refusal(group, partition);
@@ -83,10 +83,10 @@ final class UnfitCommits {
                 reasons.computeIfAbsent(group, name -> new TreeMap<>()).put(partition.topic(), why);
             }
         }));
-        Map<String, Refusal> refusals = new HashMap<>();
+        Map<String, CommitRefusal> refusals = new HashMap<>();
         reasons.forEach((group, topics) -> refusals.put(
                 group,
-                Refusal.because(topics.entrySet().stream()
+                CommitRefusal.because(topics.entrySet().stream()
                         .map(topic -> "its offsets in " + topic.getKey() + " are not accepted here: " + topic.getValue()
                                 + advice(topic.getValue()))
                         .collect(Collectors.joining(". ")))));

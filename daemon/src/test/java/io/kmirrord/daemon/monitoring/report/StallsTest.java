@@ -50,23 +50,23 @@ final class StallsTest {
     @Test
     void thousandsOfPartitionsThatStandStillAreOneLineAMinute() {
         List<ActorStatus> all = preparing(0, 1_000);
-        assertThat(stalls.look(all, 0)).isEmpty();
+        assertThat(stalls.check(all, 0)).isEmpty();
         assertThat(stalls.report(0)).isNull();
-        assertThat(stalls.look(all, 20_000)).hasSize(1_000);
+        assertThat(stalls.check(all, 20_000)).hasSize(1_000);
         assertThat(stalls.report(20_000))
                 .startsWith("no progress for 20 s: west/orders-0 PREPARING without progress: PutFence; ")
                 .endsWith("; and 997 more partitions");
-        stalls.look(all, 22_000);
+        stalls.check(all, 22_000);
         assertThat(stalls.report(90_000)).as("each standstill once").isNull();
     }
 
     @Test
     void laterOnesWaitForTheNextMinute() {
-        stalls.look(preparing(0, 1), 0);
-        stalls.look(preparing(0, 3), 10_000);
-        stalls.look(preparing(0, 3), 20_000);
+        stalls.check(preparing(0, 1), 0);
+        stalls.check(preparing(0, 3), 10_000);
+        stalls.check(preparing(0, 3), 20_000);
         assertThat(stalls.report(20_000)).contains("orders-0").doesNotContain("more");
-        stalls.look(preparing(0, 3), 30_000);
+        stalls.check(preparing(0, 3), 30_000);
         assertThat(stalls.report(30_000)).isNull();
         assertThat(stalls.report(80_000)).contains("orders-1", "orders-2").doesNotContain("orders-0");
     }

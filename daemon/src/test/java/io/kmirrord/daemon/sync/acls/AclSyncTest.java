@@ -446,18 +446,18 @@ final class AclSyncTest {
         define(MIRROR, 2, SINCE, Map.of("acls.sync.enabled", "false"));
         desired(MIRROR, 1, Desired.STOPPED);
         source.put(A, OUT_OF_SCOPE);
-        AclComparison look = new AclComparison(
+        AclReader read = new AclReader(
                 new MirrorState(topic, topic, MIRROR, 1, () -> 1_000),
                 () -> new SourceAcls(source, SourcePolicy.EVERYTHING),
                 here,
                 Set.of());
-        AclRound found = look.look();
+        AclRound found = read.read();
         assertThat(found.plan().added()).containsExactly(A);
         assertThat(found.plan().removed()).isEmpty();
         assertThat(here.changes()).isEmpty();
         assertThat(topic.writes()).isEmpty();
         define(MIRROR, 3, SINCE, Map.of("acls.sync.enabled", "false", "acls.include", ""));
-        assertThat(look.look().plan().added())
+        assertThat(read.read().plan().added())
                 .as("all, before a scope is declared")
                 .containsExactlyInAnyOrder(A, OUT_OF_SCOPE);
     }

@@ -33,7 +33,7 @@ final class UnfitCommitsTest {
         unfit.add("g", SECRET.keySet(), WHY, 0);
         assertThat(unfit.parts("g", BOTH)).containsExactly(OPEN);
         assertThat(unfit.parts("other", BOTH)).as("no refusal of its own").containsExactly(OPEN);
-        Map<String, Refusal> refusals = unfit.refusals(Map.of("g", BOTH, "other", BOTH));
+        Map<String, CommitRefusal> refusals = unfit.refusals(Map.of("g", BOTH, "other", BOTH));
         assertThat(refusals).containsOnlyKeys("g", "other");
         assertThat(refusals.values())
                 .allMatch(why -> !why.hasMembers()

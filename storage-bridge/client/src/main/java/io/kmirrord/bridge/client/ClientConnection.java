@@ -37,7 +37,7 @@ final class ClientConnection {
     private final SelectionKey key;
     private final FrameReader reader;
     private final FrameWriter writer = new FrameWriter();
-    private final Map<Long, Pending<?>> pending = new LinkedHashMap<>();
+    private final Map<Long, PendingRequest<?>> pending = new LinkedHashMap<>();
     private final long helloDeadlineNs;
     private @Nullable WatchListener listener;
     /** 0 while the watch is not requested. */
@@ -80,7 +80,7 @@ final class ClientConnection {
         return version != 0;
     }
 
-    void send(Pending<?> request) {
+    void send(PendingRequest<?> request) {
         long id = ++lastId;
         EncodedFrame frame;
         try {
@@ -173,7 +173,7 @@ final class ClientConnection {
             onConnectionAnswer(id, response);
             return;
         }
-        Pending<?> request = pending.get(id);
+        PendingRequest<?> request = pending.get(id);
         if (request == null) {
             return; // its time was up before
         }
@@ -211,7 +211,7 @@ final class ClientConnection {
             }
         });
         for (long id : late) {
-            Pending<?> request = pending.get(id);
+            PendingRequest<?> request = pending.get(id);
             if (request == null) {
                 continue;
             }
@@ -232,7 +232,7 @@ final class ClientConnection {
             LOG.log(System.Logger.Level.DEBUG, "close", e);
         }
         writer.abandon();
-        List<Pending<?>> failed = List.copyOf(pending.values());
+        List<PendingRequest<?>> failed = List.copyOf(pending.values());
         pending.clear();
         failed.forEach(request -> request.fail(why));
         WatchListener follower = listener;

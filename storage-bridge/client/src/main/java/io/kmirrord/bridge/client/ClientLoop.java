@@ -148,7 +148,7 @@ final class ClientLoop implements Runnable {
         hello.complete(answer);
     }
 
-    void send(Pending<?> pending) {
+    void send(PendingRequest<?> pending) {
         ClientConnection current = connection;
         if (current == null || !current.isReady()) {
             pending.fail(notConnected());

@@ -36,7 +36,7 @@ final class SocketBridgeClient implements BridgeClient {
                 System.nanoTime() + config.requestTimeout().toNanos() + TimeUnit.MILLISECONDS.toNanos(waitMs(request));
         CompletableFuture<R> future = new CompletableFuture<>();
         if (!reserve(bytes)) {
-            new Pending<>(request, answer, future, deadlineNs, onReleased, () -> {})
+            new PendingRequest<>(request, answer, future, deadlineNs, onReleased, () -> {})
                     .fail(new BridgeException(
                             ErrorCode.OVERLOADED,
                             config.maxInFlightBytes(),
@@ -45,8 +45,8 @@ final class SocketBridgeClient implements BridgeClient {
                                     + "; await an answer first"));
             return future;
         }
-        Pending<R> pending =
-                new Pending<>(request, answer, future, deadlineNs, onReleased, () -> inFlightBytes.addAndGet(-bytes));
+        PendingRequest<R> pending =
+                new PendingRequest<>(request, answer, future, deadlineNs, onReleased, () -> inFlightBytes.addAndGet(-bytes));
         if (!loop.execute(() -> loop.send(pending))) {
             pending.fail(new IOException("the client of the storage bridge is closed"));
         }

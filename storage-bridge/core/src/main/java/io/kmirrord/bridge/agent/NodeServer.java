@@ -2,7 +2,7 @@
 package io.kmirrord.bridge.agent;
 
 import io.kmirrord.bridge.kafka.HelloState;
-import io.kmirrord.bridge.kafka.ops.Settings;
+import io.kmirrord.bridge.kafka.ops.OperationSettings;
 import io.kmirrord.bridge.server.BridgeOperations;
 import io.kmirrord.bridge.server.BridgeServer;
 import io.kmirrord.bridge.server.ServerConfig;
@@ -29,7 +29,7 @@ final class NodeServer {
             String argument, HelloState state, Function<Map<String, String>, BridgeOperations> operations) {
         try {
             Map<String, String> settings = AgentSettings.read(argument, state.clusterId(), state.nodeId());
-            ServerConfig config = ServerConfig.parse(settings, Settings.KEYS);
+            ServerConfig config = ServerConfig.parse(settings, OperationSettings.KEYS);
             BridgeServer.start(config, operations.apply(settings));
             BridgeLog.LOG.info("storage bridge of node " + state.nodeId() + " of cluster " + state.clusterId()
                     + " serves at " + config.socketPath());

@@ -6,7 +6,7 @@ import io.kmirrord.bridge.kafka.BrokerLine;
 import io.kmirrord.bridge.kafka.BrokerNode;
 import io.kmirrord.bridge.kafka.ops.ControllerService;
 import io.kmirrord.bridge.kafka.ops.KafkaOperations;
-import io.kmirrord.bridge.kafka.ops.Settings;
+import io.kmirrord.bridge.kafka.ops.OperationSettings;
 import io.kmirrord.bridge.link.Adapter;
 import io.kmirrord.bridge.link.ClassBytes;
 import io.kmirrord.bridge.link.LinkReport;
@@ -78,13 +78,13 @@ final class Startup {
         Hooks.install(new BrokerHooks(
                 node,
                 () -> NodeServer.start(
-                        argument, node, settings -> operations(node, installation, Settings.of(settings)))));
+                        argument, node, settings -> operations(node, installation, OperationSettings.of(settings)))));
         BridgeLog.LOG.info("storage bridge " + BridgeVersion.CURRENT + " linked with broker "
                 + installation.report().brokerVersion() + ", adapter " + adapter.line() + ", "
                 + installation.report().checked() + " members checked");
     }
 
-    private static NodeOperations operations(BrokerNode node, Installation installation, Settings settings) {
+    private static NodeOperations operations(BrokerNode node, Installation installation, OperationSettings settings) {
         NodeOperations operations = new NodeOperations(node, installation, new KafkaOperations(node, settings));
         node.serveControllerCalls(new ControllerService(operations::handleForOthers));
         return operations;

@@ -73,7 +73,7 @@ public final class BrokerHooks implements HookTarget {
 
     @Override
     public @Nullable Object controllerCalled(Object request) {
-        return ControllerCalls.serve((AllocateProducerIdsRequestData) request, node.controllerService());
+        return ControllerEnvelope.serve((AllocateProducerIdsRequestData) request, node.controllerService());
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class BrokerNode implements HelloState {
     private volatile @Nullable SharedServer sharedServer;
     private volatile @Nullable ReplicaManager replicaManager;
     private volatile @Nullable QuorumController controller;
-    private volatile ControllerCalls.@Nullable Service controllerService;
+    private volatile ControllerEnvelope.@Nullable Service controllerService;
 
     public BrokerNode(BrokerLine line) {
         this.line = line;
@@ -81,11 +81,11 @@ public final class BrokerNode implements HelloState {
     }
 
     /** From now on, calls of other nodes' bridges are carried out. */
-    public void serveControllerCalls(ControllerCalls.Service service) {
+    public void serveControllerCalls(ControllerEnvelope.Service service) {
         controllerService = service;
     }
 
-    ControllerCalls.@Nullable Service controllerService() {
+    ControllerEnvelope.@Nullable Service controllerService() {
         return controllerService;
     }
 

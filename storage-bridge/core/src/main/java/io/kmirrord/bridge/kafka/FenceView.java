@@ -82,8 +82,8 @@ public final class FenceView {
     }
 
     /** Returns every place where such a record lies. */
-    public Set<KnownReplicasText.Place> replicaPlaces() {
-        return replicas.places();
+    public Set<KnownReplicasText.Chunk> replicaChunks() {
+        return replicas.chunks();
     }
 
     /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
-import io.kmirrord.bridge.kafka.KnownReplicasText.Place;
+import io.kmirrord.bridge.kafka.KnownReplicasText.Chunk;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +10,7 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** The known replicas of all mirrored topics at one metadata offset. Immutable. */
-record KnownReplicasTable(Map<Place, Value> values) {
+record KnownReplicasTable(Map<Chunk, Value> values) {
     static final KnownReplicasTable EMPTY = new KnownReplicasTable(Map.of());
 
     /** A stored value and what it says; nothing if it cannot be read. */
@@ -26,18 +26,18 @@ record KnownReplicasTable(Map<Place, Value> values) {
      * @param problems takes one line per key or value that cannot be read
      */
     KnownReplicasTable read(Map<String, String> configs, List<String> problems) {
-        Map<Place, Value> next = new HashMap<>();
+        Map<Chunk, Value> next = new HashMap<>();
         configs.forEach((key, text) -> {
             if (!key.startsWith(KnownReplicasText.CONFIG_PREFIX)) {
                 return;
             }
-            Place place = Place.parse(key);
-            if (place == null) {
+            Chunk chunk = Chunk.parse(key);
+            if (chunk == null) {
                 problems.add("config key '" + key + "' does not end with a topic id and a number and is ignored");
                 return;
             }
-            Value before = values.get(place);
-            next.put(place, before != null && before.text.equals(text) ? before : parse(key, text, problems));
+            Value before = values.get(chunk);
+            next.put(chunk, before != null && before.text.equals(text) ? before : parse(key, text, problems));
         });
         return new KnownReplicasTable(next);
     }
@@ -55,12 +55,12 @@ record KnownReplicasTable(Map<Place, Value> values) {
     /** Returns what is known of a partition, null if nothing is. */
     @Nullable
     KnownReplicas of(Uuid topicId, int partition) {
-        Value value = values.get(Place.of(topicId, partition));
+        Value value = values.get(Chunk.of(topicId, partition));
         return value == null ? null : value.partitions.get(partition);
     }
 
     /** Returns the places of all topics. */
-    Set<Place> places() {
+    Set<Chunk> chunks() {
         return values.keySet();
     }
 }

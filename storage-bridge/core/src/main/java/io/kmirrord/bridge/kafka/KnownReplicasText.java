@@ -25,9 +25,9 @@ public final class KnownReplicasText {
     private KnownReplicasText() {}
 
     /** Identity of a key: the topic, and the number of the key within it. */
-    public record Place(Uuid topicId, int number) {
-        public static Place of(Uuid topicId, int partition) {
-            return new Place(topicId, partition / PARTITIONS_PER_KEY);
+    public record Chunk(Uuid topicId, int number) {
+        public static Chunk of(Uuid topicId, int partition) {
+            return new Chunk(topicId, partition / PARTITIONS_PER_KEY);
         }
 
         /** Returns the first partition whose replicas lie there. */
@@ -40,13 +40,13 @@ public final class KnownReplicasText {
         }
 
         /** Returns the place of a key, or null if it is none of these. */
-        static @Nullable Place parse(String key) {
+        static @Nullable Chunk parse(String key) {
             int dot = key.lastIndexOf('.');
             if (!key.startsWith(CONFIG_PREFIX) || dot < CONFIG_PREFIX.length()) {
                 return null;
             }
             try {
-                return new Place(
+                return new Chunk(
                         Uuid.fromString(key.substring(CONFIG_PREFIX.length(), dot)),
                         Integer.parseInt(key.substring(dot + 1)));
             } catch (IllegalArgumentException e) {

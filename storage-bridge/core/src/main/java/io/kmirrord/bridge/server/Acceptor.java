@@ -35,7 +35,7 @@ final class Acceptor implements Runnable {
     private final ServerConfig config;
     private final IoLoop loop;
     private final ServerCounters counters;
-    private final SocketPlace place;
+    private final SocketFile socketFile;
     private final AllowedPeers allowed;
     private final LogLimiter limiter = new LogLimiter(LOG, System::nanoTime);
     private volatile boolean running = true;
@@ -47,7 +47,7 @@ final class Acceptor implements Runnable {
         this.config = config;
         this.loop = loop;
         this.counters = counters;
-        this.place = new SocketPlace(config.socketPath());
+        this.socketFile = new SocketFile(config.socketPath());
         this.allowed = new AllowedPeers(config.allowedUsers(), System.nanoTime());
     }
 
@@ -71,7 +71,7 @@ final class Acceptor implements Runnable {
                     selector = Selector.open();
                     continue;
                 }
-                keepPlace(opened);
+                keepSocketFile(opened);
                 opened.select(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nextCheckNs - System.nanoTime())));
                 opened.selectedKeys().clear();
                 acceptAll();
@@ -86,7 +86,7 @@ final class Acceptor implements Runnable {
     private void end() {
         try {
             stopListening();
-            place.leave();
+            socketFile.leave();
             Selector opened = selector;
             if (opened != null) {
                 opened.close();
@@ -96,12 +96,12 @@ final class Acceptor implements Runnable {
         }
     }
 
-    private void keepPlace(Selector opened) throws IOException {
+    private void keepSocketFile(Selector opened) throws IOException {
         if (System.nanoTime() - nextCheckNs < 0) {
             return;
         }
         nextCheckNs = System.nanoTime() + CHECK_NS;
-        if (listening != null && !place.stillThere()) {
+        if (listening != null && !socketFile.stillThere()) {
             LOG.warn("socket {} vanished; making it again", config.socketPath());
             stopListening();
             opened.selectNow();
@@ -113,10 +113,10 @@ final class Acceptor implements Runnable {
 
     private void listen(Selector opened) {
         try {
-            ServerSocketChannel channel = place.bind();
+            ServerSocketChannel channel = socketFile.bind();
             listening = channel;
             channel.register(opened, SelectionKey.OP_ACCEPT);
-            UserPrincipal self = place.owner();
+            UserPrincipal self = socketFile.owner();
             if (self != null) {
                 allowed.self(self);
             }

@@ -4,7 +4,7 @@ package io.kmirrord.bridge.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.bridge.kafka.KnownReplicasText.Place;
+import io.kmirrord.bridge.kafka.KnownReplicasText.Chunk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class KnownReplicasTableTest {
         assertThat(first.of(ID, 50)).isEqualTo(KnownReplicas.allOf(List.of(2)));
         assertThat(first.of(ID, 48)).isNull();
         assertThat(first.of(new Uuid(8, 8), 0)).isNull();
-        assertThat(first.places()).containsExactlyInAnyOrder(Place.of(ID, 0), Place.of(ID, 99));
+        assertThat(first.chunks()).containsExactlyInAnyOrder(Chunk.of(ID, 0), Chunk.of(ID, 99));
         KnownReplicasTable second = first.read(Map.of(KEY + ".0", "v1;0=1,2;49=1"), problems);
         assertThat(second.of(ID, 0)).isSameAs(first.of(ID, 0));
         assertThat(second.of(ID, 50)).isNull();

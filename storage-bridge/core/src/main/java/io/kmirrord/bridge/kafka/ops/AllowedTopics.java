@@ -30,7 +30,7 @@ public record AllowedTopics(List<String> names) {
                 Arrays.stream(text.split(",", -1)).map(String::strip).toList();
         for (String name : names) {
             if (!NAME.matcher(name).matches()) {
-                throw new IllegalArgumentException(Settings.TOPICS_ALLOWED + "=" + text + ": '" + name
+                throw new IllegalArgumentException(OperationSettings.TOPICS_ALLOWED + "=" + text + ": '" + name
                         + "' is no name of a topic; accepted: letters, digits, '.', '_', '-', and '*' for any "
                         + "characters, such as orders,billing.*");
             }
@@ -54,7 +54,7 @@ public record AllowedTopics(List<String> names) {
             throw new BridgeException(
                     ErrorCode.TOPIC_NOT_ALLOWED,
                     "topic '" + topic + "' may not be mirrored into this node; accepted: " + String.join(", ", names)
-                            + " (" + Settings.TOPICS_ALLOWED
+                            + " (" + OperationSettings.TOPICS_ALLOWED
                             + " of the storage bridge). Add it there on every node and "
                             + "restart them one by one, or exclude the topic from the mirror");
         }

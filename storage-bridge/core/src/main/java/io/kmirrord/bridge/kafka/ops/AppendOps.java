@@ -122,8 +122,8 @@ final class AppendOps {
     }
 
     private static void checkBarrier(Replica replica, BatchScan scan) throws BridgeException {
-        Barrier.Lagging lagging = replica.lagging();
-        Barrier barrier = replica.slot().barrier();
+        CutBarrier.Lagging lagging = replica.lagging();
+        CutBarrier barrier = replica.slot().barrier();
         if (barrier != null && !barrier.lets(scan.firstEpoch())) {
             throw new BridgeException(
                     ErrorCode.BARRIER_PENDING,

@@ -24,25 +24,25 @@ final class AwaitOp {
     }
 
     /** One look: the answer if it is there, else who lags; and whether the high watermark was raised. */
-    private record Look(Response.@Nullable Awaited answer, String missing, boolean raised) {}
+    private record Check(Response.@Nullable Awaited answer, String missing, boolean raised) {}
 
     Response.Awaited await(Request.Await request) throws BridgeException {
         Replica replica = replicas.find(request.partition());
         replica.checkMirrored();
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs()));
         while (true) {
-            Look look = look(replica, request);
-            if (look.raised()) {
+            Check check = check(replica, request);
+            if (check.raised()) {
                 replica.partition().tryCompleteDelayedRequests();
             }
-            if (look.answer() != null) {
-                return look.answer();
+            if (check.answer() != null) {
+                return check.answer();
             }
-            pause(deadline, look.missing());
+            pause(deadline, check.missing());
         }
     }
 
-    private static Look look(Replica replica, Request.Await request) throws BridgeException {
+    private static Check check(Replica replica, Request.Await request) throws BridgeException {
         synchronized (replica.slot()) {
             Lock lock = replica.readLock();
             lock.lock();
@@ -54,17 +54,17 @@ final class AwaitOp {
                 Response.Awaited now = new Response.Awaited(log.logEndOffset(), highWatermark);
                 if (request.minHighWatermark() >= 0) {
                     return highWatermark >= request.minHighWatermark()
-                            ? new Look(now, "", raised)
-                            : new Look(
+                            ? new Check(now, "", raised)
+                            : new Check(
                                     null,
                                     missingHighWatermark(replica, highWatermark, request.minHighWatermark()),
                                     raised);
                 }
-                Barrier.Lagging lagging = replica.lagging();
-                Barrier barrier = replica.slot().barrier();
+                CutBarrier.Lagging lagging = replica.lagging();
+                CutBarrier barrier = replica.slot().barrier();
                 return barrier == null || lagging.awaited().isEmpty()
-                        ? new Look(now, "", raised)
-                        : new Look(null, replica.name() + ": " + barrier.describe(lagging.awaited()), raised);
+                        ? new Check(now, "", raised)
+                        : new Check(null, replica.name() + ": " + barrier.describe(lagging.awaited()), raised);
             } finally {
                 lock.unlock();
             }
@@ -73,7 +73,7 @@ final class AwaitOp {
 
     private static String missingHighWatermark(Replica replica, long highWatermark, long wanted) {
         List<String> behind = new ArrayList<>();
-        for (Barrier.Seen follower : replica.followers()) {
+        for (CutBarrier.Seen follower : replica.followers()) {
             if (follower.fetchOffset() < wanted) {
                 behind.add(follower.nodeId() + " at " + follower.fetchOffset()
                         + (follower.inSync() ? "" : " (not in sync)"));
@@ -96,8 +96,8 @@ final class AwaitOp {
                 lock.lock();
                 try {
                     replica.checkLeads(leaderEpoch);
-                    Barrier.Lagging lagging = replica.lagging();
-                    Barrier barrier = replica.slot().barrier();
+                    CutBarrier.Lagging lagging = replica.lagging();
+                    CutBarrier barrier = replica.slot().barrier();
                     if (barrier == null || lagging.awaited().isEmpty()) {
                         return;
                     }

@@ -2,7 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.BrokerNode;
-import io.kmirrord.bridge.kafka.ControllerCalls;
+import io.kmirrord.bridge.kafka.ControllerEnvelope;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Request;
@@ -127,7 +127,7 @@ final class ControllerChannel {
     private Optional<ClientResponse> attempt(List<Call> calls) throws Exception {
         Answer answer = new Answer();
         List<byte[]> frames = calls.stream().map(call -> call.frame).toList();
-        channel().sendRequest(new AllocateProducerIdsRequest.Builder(ControllerCalls.request(frames)), answer);
+        channel().sendRequest(new AllocateProducerIdsRequest.Builder(ControllerEnvelope.request(frames)), answer);
         try {
             return answer.future.get(2 * ATTEMPT_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
-import io.kmirrord.bridge.kafka.ControllerCalls;
+import io.kmirrord.bridge.kafka.ControllerEnvelope;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.EncodedFrame;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -47,7 +47,7 @@ final class ControllerFrames {
     /** Returns as many answers as there were calls, whatever came back. */
     static List<Response> answers(ClientResponse response, int calls) {
         List<byte[]> frames = response.responseBody() instanceof AllocateProducerIdsResponse body
-                ? ControllerCalls.answers(body.data())
+                ? ControllerEnvelope.answers(body.data())
                 : List.of();
         if (frames.size() != calls) {
             return Collections.nCopies(calls, notServed(response));

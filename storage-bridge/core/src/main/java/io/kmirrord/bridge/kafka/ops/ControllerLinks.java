@@ -50,8 +50,8 @@ final class ControllerLinks {
         Map<Integer, String> problems = new TreeMap<>();
         answers.forEach((voter, answer) -> {
             Response response = answer.join();
-            if (response instanceof Response.Hello told && !told.linkProblems().isEmpty()) {
-                problems.put(voter, "its storage bridge is not linked: " + String.join("; ", told.linkProblems()));
+            if (response instanceof Response.Hello reported && !reported.linkProblems().isEmpty()) {
+                problems.put(voter, "its storage bridge is not linked: " + String.join("; ", reported.linkProblems()));
             } else if (response instanceof Response.Refused refusal) {
                 boolean silent = refusal.code() == ErrorCode.TIMEOUT || refusal.code() == ErrorCode.UNSUPPORTED_BROKER;
                 problems.put(voter, silent ? "no storage bridge of this release answers there" : refusal.message());

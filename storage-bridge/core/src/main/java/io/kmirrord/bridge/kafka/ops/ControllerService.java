@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
-import io.kmirrord.bridge.kafka.ControllerCalls;
+import io.kmirrord.bridge.kafka.ControllerEnvelope;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Frames;
@@ -18,7 +18,7 @@ import org.apache.kafka.common.errors.NotControllerException;
  * Carries out on a controller what the bridges of other nodes ask for: operations of the controller, and HELLO, which also one
  * that is not active answers. Thread-safe.
  */
-public final class ControllerService implements ControllerCalls.Service {
+public final class ControllerService implements ControllerEnvelope.Service {
     /** Each waits for a commit of the metadata log. */
     private static final int THREADS = 64;
 

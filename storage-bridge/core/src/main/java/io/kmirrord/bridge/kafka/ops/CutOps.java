@@ -89,8 +89,8 @@ final class CutOps {
             checkAllKnown(replica, why);
         }
         replica.slot()
-                .barrier(new Barrier(
-                        Barrier.Kind.CUT,
+                .barrier(new CutBarrier(
+                        CutBarrier.Kind.CUT,
                         offset,
                         highest,
                         assignedMustPass,
@@ -105,11 +105,11 @@ final class CutOps {
     /** Begins the barrier of an earlier leader, which ended with it (F2), and may have cut any epoch below the present one. */
     private static void repeatBarrier(Replica replica, long end, int leaderEpoch) {
         replica.lagging();
-        Barrier present = replica.slot().barrier();
+        CutBarrier present = replica.slot().barrier();
         if (present == null || !present.awaitsAll()) {
             replica.slot()
-                    .barrier(new Barrier(
-                            Barrier.Kind.REPEATED, end, leaderEpoch - 1, true, leaderEpoch, replica.followers()));
+                    .barrier(new CutBarrier(
+                            CutBarrier.Kind.REPEATED, end, leaderEpoch - 1, true, leaderEpoch, replica.followers()));
         }
     }
 

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 final class DiskGuard {
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Settings settings;
+    private final OperationSettings settings;
     private final Map<String, Space> spaces = new ConcurrentHashMap<>();
 
     private record Space(long usableBytes, long totalBytes, long seenAtNanos) {}
 
-    DiskGuard(Settings settings) {
+    DiskGuard(OperationSettings settings) {
         this.settings = settings;
     }
 
@@ -34,7 +34,7 @@ final class DiskGuard {
                     ErrorCode.DISK_LOW,
                     space.usableBytes(),
                     "log dir " + logDir + " has " + space.usableBytes() + " bytes free; accepted: at least " + floor
-                            + " (" + Settings.DISK_FLOOR_BYTES + "). Free space, then the append is accepted");
+                            + " (" + OperationSettings.DISK_FLOOR_BYTES + "). Free space, then the append is accepted");
         }
     }
 

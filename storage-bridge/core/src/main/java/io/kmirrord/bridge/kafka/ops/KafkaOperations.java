@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** All operations but HELLO, on a broker or controller whose members were all found. Thread-safe. */
 public final class KafkaOperations implements BridgeOperations {
     private final BrokerNode node;
-    private final Settings settings;
+    private final OperationSettings settings;
     private final Replicas replicas;
     private final WatchHub watches;
     private final ControllerLinks controllers;
@@ -32,7 +32,7 @@ public final class KafkaOperations implements BridgeOperations {
     }
 
     /** Makes the operations of a node; it need not be built yet. */
-    public KafkaOperations(BrokerNode node, Settings settings) {
+    public KafkaOperations(BrokerNode node, OperationSettings settings) {
         this.node = node;
         this.settings = settings;
         this.replicas = new Replicas(node, settings.topics());

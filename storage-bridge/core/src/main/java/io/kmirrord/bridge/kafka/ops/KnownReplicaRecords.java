@@ -4,7 +4,7 @@ package io.kmirrord.bridge.kafka.ops;
 import io.kmirrord.bridge.kafka.ControllerMembers;
 import io.kmirrord.bridge.kafka.KnownReplicas;
 import io.kmirrord.bridge.kafka.KnownReplicasText;
-import io.kmirrord.bridge.kafka.KnownReplicasText.Place;
+import io.kmirrord.bridge.kafka.KnownReplicasText.Chunk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class KnownReplicaRecords {
         List<ApiMessageAndVersion> records = new ArrayList<>();
         int partitions = topic == null ? 0 : topic.partitions();
         for (int first = 0; first < partitions; first += KnownReplicasText.PARTITIONS_PER_KEY) {
-            update(members, controller, Place.of(topicId, first), records);
+            update(members, controller, Chunk.of(topicId, first), records);
         }
         return records;
     }
@@ -37,13 +37,13 @@ final class KnownReplicaRecords {
      * another bridge's, and a missing one only keeps cuts from being made.
      */
     static void update(
-            ControllerMembers members, QuorumController controller, Place place, List<ApiMessageAndVersion> records) {
-        String text = FenceRecords.value(members, controller, place.key());
-        ControllerMembers.TopicState topic = members.topic(controller, place.topicId());
+            ControllerMembers members, QuorumController controller, Chunk chunk, List<ApiMessageAndVersion> records) {
+        String text = FenceRecords.value(members, controller, chunk.key());
+        ControllerMembers.TopicState topic = members.topic(controller, chunk.topicId());
         int partitions = topic == null ? 0 : topic.partitions();
-        if (place.firstPartition() >= partitions) {
+        if (chunk.firstPartition() >= partitions) {
             if (text != null) {
-                records.add(FenceRecords.config(place.key(), null));
+                records.add(FenceRecords.config(chunk.key(), null));
             }
             return;
         }
@@ -52,16 +52,16 @@ final class KnownReplicaRecords {
             return;
         }
         SortedMap<Integer, KnownReplicas> next = new TreeMap<>();
-        int end = Math.min(partitions, place.firstPartition() + KnownReplicasText.PARTITIONS_PER_KEY);
-        for (int partition = place.firstPartition(); partition < end; partition++) {
-            PartitionRegistration now = members.partition(controller, place.topicId(), partition);
+        int end = Math.min(partitions, chunk.firstPartition() + KnownReplicasText.PARTITIONS_PER_KEY);
+        for (int partition = chunk.firstPartition(); partition < end; partition++) {
+            PartitionRegistration now = members.partition(controller, chunk.topicId(), partition);
             if (now != null) {
                 next.put(partition, KnownReplicas.next(present.get(partition), now));
             }
         }
         String nextText = KnownReplicasText.of(next);
         if (!nextText.equals(text)) {
-            records.add(FenceRecords.config(place.key(), nextText));
+            records.add(FenceRecords.config(chunk.key(), nextText));
         }
     }
 
@@ -75,14 +75,14 @@ final class KnownReplicaRecords {
 
     /** Returns what goes with a topic that is being created: all its replicas are trusted. */
     static List<ApiMessageAndVersion> created(Uuid topicId, List<PartitionRecord> partitions) {
-        Map<Place, SortedMap<Integer, KnownReplicas>> places =
-                new TreeMap<>(java.util.Comparator.comparingInt(Place::number));
+        Map<Chunk, SortedMap<Integer, KnownReplicas>> chunks =
+                new TreeMap<>(java.util.Comparator.comparingInt(Chunk::number));
         for (PartitionRecord partition : partitions) {
-            places.computeIfAbsent(Place.of(topicId, partition.partitionId()), place -> new TreeMap<>())
+            chunks.computeIfAbsent(Chunk.of(topicId, partition.partitionId()), chunk -> new TreeMap<>())
                     .put(partition.partitionId(), KnownReplicas.allOf(partition.replicas()));
         }
         List<ApiMessageAndVersion> records = new ArrayList<>();
-        places.forEach((place, known) -> records.add(FenceRecords.config(place.key(), KnownReplicasText.of(known))));
+        chunks.forEach((chunk, known) -> records.add(FenceRecords.config(chunk.key(), KnownReplicasText.of(known))));
         return records;
     }
 }

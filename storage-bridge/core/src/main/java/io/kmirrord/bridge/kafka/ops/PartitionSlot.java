@@ -13,7 +13,7 @@ final class PartitionSlot {
 
     private int leaderEpoch = -1;
     private long token;
-    private @Nullable Barrier barrier;
+    private @Nullable CutBarrier barrier;
     private @Nullable Restart restart;
 
     /** Opens a leadership: the token of the one before is dead. */
@@ -34,11 +34,11 @@ final class PartitionSlot {
     }
 
     @Nullable
-    Barrier barrier() {
+    CutBarrier barrier() {
         return barrier;
     }
 
-    void barrier(@Nullable Barrier pending) {
+    void barrier(@Nullable CutBarrier pending) {
         barrier = pending;
     }
 

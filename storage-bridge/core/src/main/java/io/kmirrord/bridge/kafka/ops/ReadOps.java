@@ -96,7 +96,7 @@ final class ReadOps {
                 }
                 UnifiedLog log = present.get();
                 boolean leader = partition.isLeader();
-                Barrier.Lagging lagging = leader ? replica.lagging() : Barrier.Lagging.NONE;
+                CutBarrier.Lagging lagging = leader ? replica.lagging() : CutBarrier.Lagging.NONE;
                 return new Response.PartitionDescription(
                         id,
                         replica.name().topic(),
@@ -125,7 +125,7 @@ final class ReadOps {
     private List<Response.ReplicaState> replicaStates(Replica replica, UnifiedLog log) {
         List<Response.ReplicaState> states = new ArrayList<>();
         states.add(new Response.ReplicaState(node.nodeId(), log.logEndOffset(), System.currentTimeMillis(), true));
-        for (Barrier.Seen follower : replica.followers()) {
+        for (CutBarrier.Seen follower : replica.followers()) {
             long lastFetch = ((org.apache.kafka.server.replica.ReplicaState) follower.state()).lastFetchTimeMs();
             states.add(
                     new Response.ReplicaState(follower.nodeId(), follower.fetchOffset(), lastFetch, follower.inSync()));

@@ -153,15 +153,15 @@ final class Replica {
     }
 
     /** Returns the remote replicas as the leader sees them; the caller holds one of the partition's locks. */
-    List<Barrier.Seen> followers() {
-        List<Barrier.Seen> seen = new ArrayList<>();
+    List<CutBarrier.Seen> followers() {
+        List<CutBarrier.Seen> seen = new ArrayList<>();
         scala.collection.immutable.Set<Object> isr = partition.inSyncReplicaIds();
         scala.collection.Iterator<org.apache.kafka.server.replica.Replica> remote =
                 partition.remoteReplicas().iterator();
         while (remote.hasNext()) {
             org.apache.kafka.server.replica.Replica replica = remote.next();
             ReplicaState state = replica.stateSnapshot();
-            seen.add(new Barrier.Seen(
+            seen.add(new CutBarrier.Seen(
                     replica.brokerId(), state, state.logEndOffset(), isr.contains(replica.brokerId())));
         }
         return seen;
@@ -185,14 +185,14 @@ final class Replica {
     List<Integer> outOfSync() {
         return followers().stream()
                 .filter(follower -> !follower.inSync())
-                .map(Barrier.Seen::nodeId)
+                .map(CutBarrier.Seen::nodeId)
                 .toList();
     }
 
     /** Returns the highest epoch that a barrier not yet passed speaks of, -1 without one. As {@link #lagging}. */
     int pendingHighestEpochCut() {
         lagging();
-        Barrier pending = slot.barrier();
+        CutBarrier pending = slot.barrier();
         return pending == null ? -1 : pending.highestEpochCut();
     }
 
@@ -200,13 +200,13 @@ final class Replica {
      * Looks whether the barrier is passed, and forgets it once every assigned replica has. The caller holds the slot's
      * monitor and one of the partition's locks.
      */
-    Barrier.Lagging lagging() {
-        Barrier barrier = slot.barrier();
+    CutBarrier.Lagging lagging() {
+        CutBarrier barrier = slot.barrier();
         if (barrier == null || barrier.isOver(partition.getLeaderEpoch())) {
             slot.barrier(null);
-            return Barrier.Lagging.NONE;
+            return CutBarrier.Lagging.NONE;
         }
-        Barrier.Lagging lagging = barrier.lagging(partition.getLeaderEpoch(), followers());
+        CutBarrier.Lagging lagging = barrier.lagging(partition.getLeaderEpoch(), followers());
         if (lagging.all().isEmpty()) {
             slot.barrier(null);
         }

@@ -6,7 +6,7 @@ import io.kmirrord.bridge.kafka.ControllerMembers;
 import io.kmirrord.bridge.kafka.FenceView;
 import io.kmirrord.bridge.kafka.ImageListener;
 import io.kmirrord.bridge.kafka.KnownReplicas;
-import io.kmirrord.bridge.kafka.KnownReplicasText.Place;
+import io.kmirrord.bridge.kafka.KnownReplicasText.Chunk;
 import io.kmirrord.bridge.wire.BridgeException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,13 +38,13 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplicaKeeper implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
-    private static final int PLACES_PER_EVENT = 200;
+    private static final int CHUNKS_PER_EVENT = 200;
 
     private final BrokerNode node;
     private final Pacer pacer;
     private final ExecutorService executor;
     private final Object lock = new Object();
-    private final Set<Place> waiting = new LinkedHashSet<>();
+    private final Set<Chunk> waiting = new LinkedHashSet<>();
     private boolean working;
     private @Nullable String lastFailure;
     /** Claim under which everything was checked; of the thread that publishes metadata. */
@@ -68,7 +68,7 @@ final class ReplicaKeeper implements ImageListener {
     @Override
     public void onImage(MetadataDelta delta, MetadataImage image) {
         int claim = node.claimEpoch();
-        Set<Place> found = new HashSet<>();
+        Set<Chunk> found = new HashSet<>();
         if (claim >= 0 && claim != scannedClaim) {
             findAll(image, found);
         } else if (claim >= 0 && node.fences().anyFence()) {
@@ -89,7 +89,7 @@ final class ReplicaKeeper implements ImageListener {
     }
 
     /** A controller that became active does not know what its predecessor left undone. */
-    private void findAll(MetadataImage image, Set<Place> found) {
+    private void findAll(MetadataImage image, Set<Chunk> found) {
         for (UUID id : node.fences().fences().keySet()) {
             TopicImage topic = image.topics().getTopic(TopicRules.uuid(id));
             if (topic != null) {
@@ -97,15 +97,15 @@ final class ReplicaKeeper implements ImageListener {
                         .forEach((partition, now) -> addIfChanged(node.fences(), topic.id(), partition, now, found));
             }
         }
-        for (Place place : node.fences().replicaPlaces()) {
-            TopicImage topic = image.topics().getTopic(place.topicId());
-            if (topic == null || place.firstPartition() >= topic.partitions().size()) {
-                found.add(place);
+        for (Chunk chunk : node.fences().replicaChunks()) {
+            TopicImage topic = image.topics().getTopic(chunk.topicId());
+            if (topic == null || chunk.firstPartition() >= topic.partitions().size()) {
+                found.add(chunk);
             }
         }
     }
 
-    private void findChanged(@Nullable TopicsDelta delta, Set<Place> found) {
+    private void findChanged(@Nullable TopicsDelta delta, Set<Chunk> found) {
         if (delta == null) {
             return;
         }
@@ -118,64 +118,64 @@ final class ReplicaKeeper implements ImageListener {
             }
         }
         if (!delta.deletedTopicIds().isEmpty()) {
-            node.fences().replicaPlaces().stream()
-                    .filter(place -> delta.deletedTopicIds().contains(place.topicId()))
+            node.fences().replicaChunks().stream()
+                    .filter(chunk -> delta.deletedTopicIds().contains(chunk.topicId()))
                     .forEach(found::add);
         }
     }
 
     private static void addIfChanged(
-            FenceView fences, Uuid topicId, int partition, PartitionRegistration now, Set<Place> found) {
+            FenceView fences, Uuid topicId, int partition, PartitionRegistration now, Set<Chunk> found) {
         KnownReplicas known = fences.replicas(topicId, partition);
         if (known == null || !KnownReplicas.next(known, now).equals(known)) {
-            found.add(Place.of(topicId, partition));
+            found.add(Chunk.of(topicId, partition));
         }
     }
 
     private void work() {
         while (true) {
-            List<Place> places = take();
-            if (places.isEmpty()) {
+            List<Chunk> chunks = take();
+            if (chunks.isEmpty()) {
                 return;
             }
             try {
-                LockSupport.parkNanos(pacer.reserve(places.size(), System.nanoTime()));
+                LockSupport.parkNanos(pacer.reserve(chunks.size(), System.nanoTime()));
                 new ControllerEvents(node, Members.INSTANCE)
-                        .write("KnownReplicas", (controller, version) -> decide(controller, places));
+                        .write("KnownReplicas", (controller, version) -> decide(controller, chunks));
                 lastFailure = null;
             } catch (BridgeException | RuntimeException e) {
-                failed(places, e);
+                failed(chunks, e);
                 return;
             }
         }
     }
 
-    private List<Place> take() {
+    private List<Chunk> take() {
         synchronized (lock) {
-            List<Place> places = waiting.stream().limit(PLACES_PER_EVENT).toList();
-            places.forEach(waiting::remove);
-            working = !places.isEmpty();
-            return places;
+            List<Chunk> chunks = waiting.stream().limit(CHUNKS_PER_EVENT).toList();
+            chunks.forEach(waiting::remove);
+            working = !chunks.isEmpty();
+            return chunks;
         }
     }
 
-    private static List<ApiMessageAndVersion> decide(QuorumController controller, List<Place> places) {
+    private static List<ApiMessageAndVersion> decide(QuorumController controller, List<Chunk> chunks) {
         List<ApiMessageAndVersion> records = new ArrayList<>();
-        places.forEach(place -> KnownReplicaRecords.update(Members.INSTANCE, controller, place, records));
+        chunks.forEach(chunk -> KnownReplicaRecords.update(Members.INSTANCE, controller, chunk, records));
         return records;
     }
 
-    private void failed(List<Place> places, Exception e) {
+    private void failed(List<Chunk> chunks, Exception e) {
         String failure = String.valueOf(e.getMessage());
         if (!failure.equals(lastFailure)) {
             LOG.warn(
                     "the replicas of {} mirrored topics could not be recorded and will be tried again: {}",
-                    places.stream().map(Place::topicId).distinct().count(),
+                    chunks.stream().map(Chunk::topicId).distinct().count(),
                     failure);
             lastFailure = failure;
         }
         synchronized (lock) {
-            waiting.addAll(places);
+            waiting.addAll(chunks);
             working = false;
         }
     }

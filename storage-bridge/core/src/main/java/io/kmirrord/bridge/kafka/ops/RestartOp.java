@@ -69,7 +69,7 @@ final class RestartOp {
         }
         CutOps.checkEnd(replica, request.expectedEndOffset(), log.logEndOffset());
         int highest = Epochs.highestFrom(replica.epochs(log), log.logStartOffset(), log.logEndOffset());
-        return cut(replica, 0, Barrier.Kind.EMPTIED, new Restart(request, highest, false));
+        return cut(replica, 0, CutBarrier.Kind.EMPTIED, new Restart(request, highest, false));
     }
 
     /** The second half. The log must be as the first left it, whoever may run beside this: it is checked again. */
@@ -84,17 +84,17 @@ final class RestartOp {
                             + log.logEndOffset() + " and nothing more was removed; begin again and decide anew");
         }
         Restart started = new Restart(request, before.highestEpochCut(), true);
-        return cut(replica, request.offset(), Barrier.Kind.STARTED, started);
+        return cut(replica, request.offset(), CutBarrier.Kind.STARTED, started);
     }
 
-    private static Restart cut(Replica replica, long offset, Barrier.Kind kind, Restart done) throws BridgeException {
+    private static Restart cut(Replica replica, long offset, CutBarrier.Kind kind, Restart done) throws BridgeException {
         String why = "a restart leaves nothing by which an absent replica could be told apart";
         CutOps.checkAllInSync(replica, why);
         CutOps.checkAllKnown(replica, why);
         PartitionSlot slot = replica.slot();
         slot.close();
         slot.restart(null);
-        slot.barrier(new Barrier(
+        slot.barrier(new CutBarrier(
                 kind, offset, done.highestEpochCut(), true, done.request().leaderEpoch(), replica.followers()));
         emptyLog(replica, offset);
         CutOps.lowerEpochStart(replica, offset);

@@ -88,8 +88,8 @@ final class StopOps {
     }
 
     private static void checkNoBarrier(Replica replica) throws BridgeException {
-        Barrier.Lagging lagging = replica.lagging();
-        Barrier barrier = replica.slot().barrier();
+        CutBarrier.Lagging lagging = replica.lagging();
+        CutBarrier barrier = replica.slot().barrier();
         // The epoch of a stop is above all that was removed: Kafka itself cuts a replica that comes back with that.
         if (barrier != null && replica.partition().getLeaderEpoch() <= barrier.highestEpochCut()) {
             throw new BridgeException(

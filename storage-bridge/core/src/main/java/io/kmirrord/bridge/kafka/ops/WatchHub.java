@@ -103,7 +103,7 @@ final class WatchHub {
                 int nowClaim = node.claimEpoch();
                 if (!change.isEmpty() || nowClaim != claim) {
                     claim = nowClaim;
-                    tell(new Response.WatchUpdate(false, image.offset(), claim, change.changed(), change.removed()));
+                    report(new Response.WatchUpdate(false, image.offset(), claim, change.changed(), change.removed()));
                 }
                 start(starting, new Response.WatchUpdate(true, image.offset(), claim, known.all(), List.of()));
                 if (System.nanoTime() - raisedNanos > RAISE_NANOS) {
@@ -131,7 +131,7 @@ final class WatchHub {
         }
     }
 
-    private void tell(Response.WatchUpdate update) {
+    private void report(Response.WatchUpdate update) {
         List<Stream> all;
         synchronized (lock) {
             all = List.copyOf(streams);

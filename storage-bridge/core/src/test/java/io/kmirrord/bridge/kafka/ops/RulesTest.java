@@ -55,15 +55,15 @@ final class RulesTest {
 
     @Test
     void topicsAllowedLimitsWhatMayBecomeAMirror() {
-        AllowedTopics some = Settings.of(Map.of("topics.allowed", "orders, billing.*,*-audit,a*b*c"))
+        AllowedTopics some = OperationSettings.of(Map.of("topics.allowed", "orders, billing.*,*-audit,a*b*c"))
                 .topics();
         assertThat(List.of("orders", "billing.", "billing.eu", "x-audit", "-audit", "abc", "a-b-b-c"))
                 .allMatch(some::allows);
         assertThat(List.of("orders2", "billing", "audit", "ab", "acb", "abcd", "Orders", ""))
                 .noneMatch(some::allows);
-        assertThat(Settings.DEFAULT.topics().allows("anything")).isTrue();
+        assertThat(OperationSettings.DEFAULT.topics().allows("anything")).isTrue();
         for (String internal : List.of("__consumer_offsets", "__transaction_state", "__mirror_state")) {
-            assertThat(Settings.of(Map.of("topics.allowed", "*," + internal))
+            assertThat(OperationSettings.of(Map.of("topics.allowed", "*," + internal))
                             .topics()
                             .allows(internal))
                     .isFalse();
@@ -71,7 +71,7 @@ final class RulesTest {
         assertThatThrownBy(() -> some.check("payments"))
                 .hasMessageContainingAll("'payments'", "orders, billing.*, *-audit, a*b*c (topics.allowed");
         for (String bad : List.of("", "orders,", "orders[12]", "a b", "a|b")) {
-            assertThatThrownBy(() -> Settings.of(Map.of("topics.allowed", bad)))
+            assertThatThrownBy(() -> OperationSettings.of(Map.of("topics.allowed", bad)))
                     .hasMessageContainingAll("topics.allowed=" + bad, "accepted");
         }
     }
@@ -112,14 +112,14 @@ final class RulesTest {
 
     @Test
     void r12TheDefaultFloorIsTheLargerOfTenGibibytesAndFivePercent() {
-        assertThat(Settings.DEFAULT.floorOf(100L << 30)).isEqualTo(10L << 30);
-        assertThat(Settings.DEFAULT.floorOf(1000L << 30)).isEqualTo(50L << 30);
-        assertThat(Settings.of(Map.of("disk.floor.bytes", " 7 ")).floorOf(1L << 50))
+        assertThat(OperationSettings.DEFAULT.floorOf(100L << 30)).isEqualTo(10L << 30);
+        assertThat(OperationSettings.DEFAULT.floorOf(1000L << 30)).isEqualTo(50L << 30);
+        assertThat(OperationSettings.of(Map.of("disk.floor.bytes", " 7 ")).floorOf(1L << 50))
                 .isEqualTo(7);
-        assertThat(Settings.of(Map.of())).isEqualTo(Settings.DEFAULT);
-        assertThatThrownBy(() -> new Settings(-2, 1, AllowedTopics.parse("*")))
+        assertThat(OperationSettings.of(Map.of())).isEqualTo(OperationSettings.DEFAULT);
+        assertThatThrownBy(() -> new OperationSettings(-2, 1, AllowedTopics.parse("*")))
                 .hasMessageContaining("disk.floor.bytes=-2");
-        assertThatThrownBy(() -> new Settings(0, 0, AllowedTopics.parse("*")))
+        assertThatThrownBy(() -> new OperationSettings(0, 0, AllowedTopics.parse("*")))
                 .hasMessageContaining("metadata.records.per.second=0");
     }
 }

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.cluster;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+
+/** Finds partitions in which a transaction is open: their last stable offset is below the high watermark. */
+final class UnstablePartitions {
+    /** A leader that does not answer within that time is left out. */
+    private static final int LIMIT_MS = 5_000;
+
+    private UnstablePartitions() {}
+
+    /** See {@link TopicLookup#openTransactions}. */
+    static Map<TopicPartition, Long> find(Admin admin, Collection<TopicPartition> partitions) {
+        var stable = ask(admin, partitions, IsolationLevel.READ_COMMITTED);
+        var ends = ask(admin, partitions, IsolationLevel.READ_UNCOMMITTED);
+        var open = new HashMap<TopicPartition, Long>();
+        for (var partition : partitions) {
+            var from = offset(stable, partition);
+            var end = offset(ends, partition);
+            if (from >= 0 && end >= 0) {
+                open.put(partition, from < end ? from : -1);
+            }
+        }
+        return open;
+    }
+
+    private static ListOffsetsResult ask(Admin admin, Collection<TopicPartition> partitions, IsolationLevel isolation) {
+        return admin.listOffsets(
+                partitions.stream().collect(Collectors.toMap(Function.identity(), partition -> OffsetSpec.latest())),
+                new ListOffsetsOptions(isolation).timeoutMs(LIMIT_MS));
+    }
+
+    /** Returns -1 where it is not known. */
+    private static long offset(ListOffsetsResult answer, TopicPartition partition) {
+        try {
+            return answer.partitionResult(partition).get().offset();
+        } catch (ExecutionException e) {
+            return -1;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return -1;
+        }
+    }
+}

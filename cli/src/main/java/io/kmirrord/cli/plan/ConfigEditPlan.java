@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.plan;
+
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Settings and patterns to change. Immutable. */
+public record ConfigEditPlan(
+        String mirror, Map<String, String> set, List<String> unset, PatternEdit includes, PatternEdit excludes) {
+    public ConfigEditPlan {
+        for (var key : unset) {
+            if (set.containsKey(key)) {
+                throw CliError.CONTRADICTION.with("--set " + key, "--unset " + key);
+            }
+        }
+    }
+
+    /** Whether nothing is to be changed. */
+    public boolean isEmpty() {
+        return set.isEmpty() && unset.isEmpty() && includes.isEmpty() && excludes.isEmpty();
+    }
+
+    /**
+     * Decides. Topics that were started stay as they are, whatever the patterns say by now.
+     *
+     * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, SETTING_NOT_SET, PATTERN_NOT_SET, BAD_SETTINGS, SOURCE_MISSING
+     */
+    public Plan decide(StateView view, Stamp stamp) {
+        var present = MirrorSnapshot.definition(view, mirror);
+        var config = new TreeMap<>(present.config());
+        var steps = new ArrayList<String>();
+        for (var key : unset) {
+            var before = config.remove(key);
+            if (before == null) {
+                throw CliError.SETTING_NOT_SET.with(
+                        key,
+                        mirror,
+                        String.join(
+                                ", ",
+                                present.config().keySet().stream().sorted().toList()));
+            }
+            steps.add("unset " + key + ": " + before + " -> default");
+        }
+        new TreeMap<>(set).forEach((key, value) -> {
+            var before = config.put(key, value);
+            if (!value.equals(before)) {
+                steps.add("set " + key + ": " + (before == null ? "default" : before) + " -> " + value);
+            }
+        });
+        var changed = MirrorEdits.with(
+                present,
+                mirror,
+                config,
+                includes.of(present.includes(), mirror, steps),
+                excludes.of(present.excludes(), mirror, steps),
+                stamp.nowMs());
+        if (steps.isEmpty()) {
+            return Plan.nothing("mirror " + mirror + " has these settings already");
+        }
+        return new Plan(
+                steps,
+                List.of(
+                        stamp.operation(mirror, "config", List.of()),
+                        MirrorEdits.revision(view, mirror, changed, stamp)),
+                List.of(),
+                notes(view, present.started()));
+    }
+
+    private List<String> notes(StateView view, List<String> started) {
+        var notes = new ArrayList<String>();
+        if (!includes.add().isEmpty()) {
+            notes.add("added topics are not mirrored before they are started: mirrorctl start " + mirror + " --topics "
+                    + String.join(",", includes.add().texts()));
+        }
+        var ended = includes.remove().stream().filter(started::contains).toList();
+        if (!ended.isEmpty()) {
+            notes.add("started topics stay as they are; new ones at the source do not start by "
+                    + String.join(", ", ended) + " any more");
+        }
+        if (!excludes.remove().isEmpty() && !started.isEmpty()) {
+            notes.add(
+                    "topics that were never started and are no longer excluded start by themselves where one of these means"
+                            + " them: " + String.join(", ", started));
+        }
+        notes.addAll(excludedLive(view));
+        return notes;
+    }
+
+    /** An exclude concerns topics that are not started yet: an operator who adds one may have meant others. */
+    private List<String> excludedLive(StateView view) {
+        var live = view.topics(mirror).entrySet().stream()
+                .filter(topic -> topic.getValue().desired().state() != Desired.STOPPED)
+                .map(Map.Entry::getKey)
+                .filter(excludes.add()::matches)
+                .sorted()
+                .toList();
+        return live.isEmpty()
+                ? List.of()
+                : List.of(live.size() + " started topics are excluded by now and stay as they are, " + live.get(0)
+                        + " among them: mirrorctl stop " + mirror + " --topics "
+                        + String.join(",", excludes.add().texts()));
+    }
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.plan;
+
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.decision.Failure;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Topics to start, or consents to give to started ones that FAILED for want of them.
+ *
+ * @param includes empty: the patterns that the mirror has
+ * @param confirmedLoss how many records that were written here may be cut
+ * @param fromMs first record of topics that are not here yet, as in the request
+ * @param expiresMs until when a daemon may act on the request, wall clock
+ */
+public record StartRequestPlan(
+        String mirror,
+        TopicPatterns includes,
+        TopicPatterns excludes,
+        boolean overwriteLocal,
+        boolean confirmCut,
+        long confirmedLoss,
+        long fromMs,
+        long expiresMs) {
+    /** Failures whose remedy is --overwrite-local. */
+    private static final Set<FailureCode> EMPTIED_BY_CONSENT = EnumSet.of(
+            FailureCode.CUT_TO_EMPTY,
+            FailureCode.LONG_PAUSE,
+            FailureCode.SOURCE_LOST_DATA,
+            FailureCode.SOURCE_UNSTABLE,
+            FailureCode.TAIL_DIFFERS);
+
+    /**
+     * Records to write.
+     *
+     * @param request to wait for, empty if there is none
+     * @param generation of the topics that start
+     */
+    public record Decision(Plan plan, Optional<RecordKey.Request> request, long generation) {}
+
+    /**
+     * Decides. Which topics there are at the source, and whether all nodes are ready, is for the daemon to find out.
+     *
+     * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_PATTERNS, TOPIC_IN_OTHER_MIRROR, ALREADY_STARTED
+     */
+    public Decision decide(StateView view, Stamp stamp) {
+        var facts = MirrorSnapshot.of(view, mirror);
+        if (includes.isEmpty() && facts.definition().includes().isEmpty()) {
+            throw CliError.NO_PATTERNS.with(mirror);
+        }
+        refuseTopicsOfOthers(view);
+        var consents = consents(facts);
+        refuseSecondStart(facts, consents);
+        var steps = new ArrayList<String>();
+        var writes = new ArrayList<StateRecord>();
+        var goals = new ArrayList<Goal>();
+        for (var desired : consents) {
+            steps.add("start " + desired.topic() + " again with" + consentText());
+            writes.add(DesiredStatePlan.revision(
+                    desired,
+                    desired.state(),
+                    overwriteLocal || desired.desired().overwriteLocal(),
+                    confirmCut || desired.desired().confirmCut(),
+                    // A partition that FAILED over its cut is read-only: what it named is all there is.
+                    Map.of(),
+                    stamp));
+            goals.add(Goal.fresh(
+                    desired.topic(), desired.generation(), desired.state(), facts.statesOf(desired.topicId())));
+        }
+        var generation = Math.max(stamp.nowMs(), view.highestGeneration(mirror) + 1);
+        var requested = requested(consents);
+        Optional<RecordKey.Request> request = Optional.empty();
+        if (consents.isEmpty() || !requested.isEmpty()) {
+            var key = new RecordKey.Request(mirror, stamp.operationId());
+            request = Optional.of(key);
+            steps.add(
+                    "ask the daemons to start " + (requested.isEmpty() ? "the patterns of the mirror" : Texts.some(requested)));
+            writes.add(new StateRecord(
+                    key,
+                    new RecordValue.StartRequest(
+                            requested,
+                            excludes.texts(),
+                            generation,
+                            overwriteLocal,
+                            confirmCut,
+                            confirmedLoss,
+                            fromMs,
+                            expiresMs)));
+        }
+        writes.addAll(OpenRequests.forgotten(view, mirror, stamp.nowMs()));
+        writes.add(0, stamp.operation(mirror, "start", includes.texts()));
+        return new Decision(new Plan(steps, writes, goals, List.of()), request, generation);
+    }
+
+    private String consentText() {
+        return (overwriteLocal ? " --overwrite-local" : "") + (confirmCut ? " --confirm-cut" : "");
+    }
+
+    /** Patterns are for the daemon: they may match topics that this cluster does not know yet. */
+    private void refuseTopicsOfOthers(StateView view) {
+        for (var topic : includes.literals()) {
+            for (var desired : view.desiredByMirrors(topic)) {
+                if (!desired.mirror().equals(mirror) && desired.state() != Desired.STOPPED) {
+                    throw CliError.TOPIC_IN_OTHER_MIRROR.withRemedy(
+                            "mirrorctl stop " + desired.mirror() + " --topics " + topic
+                                    + ": a topic has one source at a time",
+                            topic,
+                            desired.mirror(),
+                            desired.state());
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns the started topics whose FAILED partitions may go on with what the operator agrees to now. Only topics that
+     * are named or matched by what is named: nobody agrees to the loss of logs that he did not think of.
+     */
+    private List<StateView.DesiredTopic> consents(MirrorSnapshot facts) {
+        return facts.topics().values().stream()
+                .filter(desired -> desired.state() != Desired.STOPPED)
+                .filter(desired -> includes.matches(desired.topic()) && !excludes.matches(desired.topic()))
+                .filter(desired -> facts.statesOf(desired.topicId()).values().stream()
+                        .anyMatch(state -> DesiredStatePlan.isFailed(desired, state) && consented(state.failure())))
+                .toList();
+    }
+
+    private boolean consented(@Nullable Failure failure) {
+        return failure != null
+                && ((confirmCut && failure.code() == FailureCode.CUT_OVER_LIMIT)
+                        || (overwriteLocal && EMPTIED_BY_CONSENT.contains(failure.code())));
+    }
+
+    private void refuseSecondStart(MirrorSnapshot facts, List<StateView.DesiredTopic> consents) {
+        var started = includes.literals().stream()
+                .filter(topic -> {
+                    var desired = facts.topics().get(topic);
+                    return desired != null && desired.state() != Desired.STOPPED && !consents.contains(desired);
+                })
+                .toList();
+        if (!started.isEmpty()) {
+            throw CliError.ALREADY_STARTED.with(mirror, Texts.some(started));
+        }
+    }
+
+    /** Returns what is left to ask for: beside consents only topics that are named, since the rest is started. */
+    private List<String> requested(List<StateView.DesiredTopic> consents) {
+        if (consents.isEmpty()) {
+            return includes.texts();
+        }
+        return includes.literals().stream()
+                .filter(topic ->
+                        consents.stream().noneMatch(desired -> desired.topic().equals(topic)))
+                .toList();
+    }
+}

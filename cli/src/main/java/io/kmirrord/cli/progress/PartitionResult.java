@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.progress;
+
+import io.kmirrord.statemachine.StateName;
+
+/**
+ * Progress of a partition towards its desired state. Immutable.
+ *
+ * @param partition -1 for a topic of which no partition is known
+ * @param state name of the newest state, UNKNOWN if there is none
+ * @param reason why it is not done, empty if it is
+ * @param remedy what an operator does about it, empty if nothing is known
+ */
+public record PartitionResult(
+        String topic, int partition, String state, GoalStatus arrived, String reason, String remedy) {
+    public static final int WHOLE_TOPIC = -1;
+
+    /** Returns the entry of a topic that the daemon refused to start. */
+    public static PartitionResult refused(String topic) {
+        return ofTopic(topic, GoalStatus.FAILED, "refused by the daemon");
+    }
+
+    static PartitionResult ofTopic(String topic, GoalStatus arrived, String reason) {
+        return new PartitionResult(topic, WHOLE_TOPIC, StateName.UNKNOWN.name(), arrived, reason, "");
+    }
+
+    /** Returns this with nothing left to wait for before an operator did something. */
+    PartitionResult failed(String why, String whatToDo) {
+        return new PartitionResult(topic, partition, state, GoalStatus.FAILED, why, whatToDo);
+    }
+}

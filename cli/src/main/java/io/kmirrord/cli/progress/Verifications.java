@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.progress;
+
+import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.facts.Reason;
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Progress of the comparisons of a mirror's partitions with the source. Immutable.
+ *
+ * @param recorded by partition
+ * @param requests that stand
+ */
+public record Verifications(
+        MirrorSnapshot facts,
+        Map<PartitionId, RecordValue.Verification> recorded,
+        List<RecordValue.VerifyRequest> requests) {
+    /**
+     * Reads them off the view.
+     *
+     * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR
+     */
+    public static Verifications of(StateView view, String mirror, long nowMs) {
+        return new Verifications(
+                MirrorSnapshot.of(view, mirror),
+                view.verifications(mirror),
+                view.openRequests(mirror, nowMs).values().stream()
+                        .filter(RecordValue.VerifyRequest.class::isInstance)
+                        .map(RecordValue.VerifyRequest.class::cast)
+                        .toList());
+    }
+
+    /** Returns when the newest standing request for a topic was made, 0 if there is none. */
+    public long requestedMs(String topic) {
+        return requests.stream()
+                .filter(request -> Patterns.ofRecord(request.topics())
+                        .filter(patterns -> patterns.isEmpty() || patterns.matches(topic))
+                        .isPresent())
+                .mapToLong(RecordValue.VerifyRequest::atMs)
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Returns every partition of the topics that follow the source, or should.
+     *
+     * @param patterns which topics; empty: all
+     * @param sinceMs by topic: older comparisons do not count
+     * @param here the topics at the destination
+     */
+    public List<VerifiedPartition> partitions(
+            TopicPatterns patterns,
+            ToLongFunction<String> sinceMs,
+            Map<String, DestinationTopic> here,
+            Heartbeats heartbeats) {
+        var partitions = new ArrayList<VerifiedPartition>();
+        for (var topic : facts.topics().values()) {
+            if (topic.state() == Desired.STOPPED || (!patterns.isEmpty() && !patterns.matches(topic.topic()))) {
+                continue;
+            }
+            var states = facts.statesOf(topic.topicId());
+            var found = here.get(topic.topic());
+            // A topic that cannot be described has the partitions that are recorded, and at least one.
+            var count =
+                    Math.max(found == null ? 1 : found.leaders().size(), states.isEmpty() ? 1 : states.lastKey() + 1);
+            for (var partition = 0; partition < count; partition++) {
+                var state = states.get(partition);
+                var pass = pass(topic, partition, state, sinceMs.applyAsLong(topic.topic()));
+                partitions.add(new VerifiedPartition(
+                        topic.topic(),
+                        partition,
+                        pass,
+                        pass != null && pass.endedMs() > 0
+                                ? ""
+                                : Reason.ofPartition(topic, partition, state, found, heartbeats),
+                        state != null && state.state() == StateName.FAILED));
+            }
+        }
+        return partitions;
+    }
+
+    /** The last one that ended, unless the one under way has found more already. */
+    private @Nullable VerifyPass pass(
+            StateView.DesiredTopic topic, int partition, @Nullable Recorded state, long sinceMs) {
+        var found = topic.topicId() == null
+                ? null
+                : recorded.get(new PartitionId(facts.mirror(), topic.topicId(), partition));
+        if (found == null || state == null) {
+            return null;
+        }
+        VerifyPass best = null;
+        for (var pass : found.passes()) {
+            var counts = pass.generation() == state.id().generation() && pass.sinceMs() >= sinceMs;
+            if (counts && (best == null || pass.differing() > best.differing())) {
+                best = pass;
+            }
+        }
+        return best;
+    }
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.progress;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.plan.Goal;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Waits, looking again whenever the view changes, and at least twice a second. For one thread. */
+public final class Waiter {
+    private static final Duration CHECK_EVERY = Duration.ofMillis(500);
+    /** Time between two requests for topics and leaders of the destination. */
+    private static final long TOPICS_MS = 2_000;
+
+    private final Destination destination;
+    private final Clock clock;
+    private final long deadlineNanos;
+    private final boolean awaitsLeaders;
+    private final Consumer<String> progress;
+    private final String goesOn;
+
+    /**
+     * Starts the time.
+     *
+     * @param awaitsLeaders whether partitions without a leader are waited for
+     * @param progress takes a line whenever the count of done partitions has changed
+     * @param goesOn said if the operator interrupts the wait
+     */
+    public Waiter(
+            Destination destination,
+            Clock clock,
+            Duration timeout,
+            boolean awaitsLeaders,
+            Consumer<String> progress,
+            String goesOn) {
+        this.destination = destination;
+        this.clock = clock;
+        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+        this.awaitsLeaders = awaitsLeaders;
+        this.progress = progress;
+        this.goesOn = goesOn;
+    }
+
+    /** Waits for what came of a request; empty if the time ended before. */
+    public Optional<RecordValue.Outcome> outcome(RecordKey.Request request) {
+        var key = new RecordKey.RequestOutcome(request.mirror(), request.requestId());
+        return until(
+                () -> destination
+                        .read(view -> view.get(key))
+                        .filter(RecordValue.Outcome.class::isInstance)
+                        .map(RecordValue.Outcome.class::cast),
+                Optional::isPresent);
+    }
+
+    /** Waits for partitions to arrive; returns how far they got when all had ended, or the time. */
+    public List<PartitionResult> results(String mirror, List<Goal> goals) {
+        var names = goals.stream().map(Goal::topic).toList();
+        var topics = new Topics(names);
+        var reported = new long[] {-1};
+        return until(
+                () -> {
+                    var results = judge(mirror, goals, topics.get());
+                    var done = results.stream()
+                            .filter(result -> result.arrived() == GoalStatus.YES)
+                            .count();
+                    if (done != reported[0]) {
+                        reported[0] = done;
+                        progress.accept(done + " of " + results.size() + " partitions are done");
+                    }
+                    return results;
+                },
+                GoalCheck::ended);
+    }
+
+    private List<PartitionResult> judge(String mirror, List<Goal> goals, Map<String, DestinationTopic> topics) {
+        var heard = destination.heardMs();
+        var unreadable = destination.unreadable();
+        var judged = destination.read(view -> {
+            var facts = MirrorSnapshot.of(view, mirror);
+            var heartbeats = new Heartbeats(view.heartbeats(), heard, clock.millis());
+            return GoalCheck.withoutRecord(GoalCheck.judge(goals, facts, topics, heartbeats), facts, unreadable);
+        });
+        return awaitsLeaders ? judged : GoalCheck.withoutLeaderless(judged, topics);
+    }
+
+    /** Looks until it has seen enough, or the time is over; returns what it saw last. */
+    public <T> T until(Supplier<T> check, Predicate<T> enough) {
+        return InterruptNotice.during(() -> progress.accept("interrupted: " + goesOn), () -> poll(check, enough));
+    }
+
+    private <T> T poll(Supplier<T> check, Predicate<T> enough) {
+        while (true) {
+            var seen = check.get();
+            var left = deadlineNanos - System.nanoTime();
+            if (left <= 0 || enough.test(seen)) {
+                return seen;
+            }
+            try {
+                var pause = Duration.ofNanos(left);
+                destination.awaitChange(pause.compareTo(CHECK_EVERY) < 0 ? pause : CHECK_EVERY);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CliException(ExitCode.INTERNAL, "interrupted while waiting", e);
+            }
+        }
+    }
+
+    /** Remembers the answer for a while. */
+    private final class Topics {
+        private final List<String> names;
+        private Map<String, DestinationTopic> newest = Map.of();
+        private long requestedMs = Long.MIN_VALUE;
+
+        Topics(List<String> names) {
+            this.names = names;
+        }
+
+        Map<String, DestinationTopic> get() {
+            var nowMs = System.nanoTime() / 1_000_000;
+            if (requestedMs == Long.MIN_VALUE || nowMs - requestedMs >= TOPICS_MS) {
+                newest = destination.topics(names);
+                requestedMs = nowMs;
+            }
+            return newest;
+        }
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.controller;
+
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Progress of taking ids from one broker. A value; pure.
+ *
+ * @param least the broker is drained once it gives this id or a higher one
+ * @param taken ids below it that the broker gave
+ * @param waitsFor what went wrong last and may pass, null if nothing did
+ * @param done no more is asked
+ * @param undrained why it is done without being drained, null if it is drained or not done
+ */
+record BrokerDrain(
+        long least,
+        int taken,
+        @Nullable String waitsFor,
+        boolean done,
+        @Nullable Undrained undrained) {
+    /** A broker holds a block of 1,000 and at most one more; the rest is a margin. */
+    static final int MOST = 2_100;
+
+    static BrokerDrain begin(long least) {
+        return new BrokerDrain(least, 0, null, false, null);
+    }
+
+    /** The broker gave an id. */
+    BrokerDrain took(long id) {
+        if (id >= least) {
+            return new BrokerDrain(least, taken, null, true, null);
+        }
+        BrokerDrain next = new BrokerDrain(least, taken + 1, null, false, null);
+        return next.taken < MOST
+                ? next
+                : next.end(
+                        false, "gave " + next.taken + " ids, more than it can hold in stock, the last of them " + id);
+    }
+
+    /** The broker refused. */
+    BrokerDrain refused(Errors error) {
+        if (error == Errors.CLUSTER_AUTHORIZATION_FAILED) {
+            return end(true, error.name());
+        }
+        // A broker whose stock is used up says so until the controller has given it the next block.
+        if (error == Errors.COORDINATOR_LOAD_IN_PROGRESS) {
+            return waits("it has no more ids until the controller gives it some");
+        }
+        return error.exception() instanceof RetriableException
+                ? waits("it answers " + error.name())
+                : end(false, "it answers " + error.name());
+    }
+
+    /** The connection was refused, was lost, or is not made yet. */
+    BrokerDrain unreachable() {
+        return waits("it cannot be reached");
+    }
+
+    /** The broker does not believe who the daemon is, or the other way round; repeated, that ends the same. */
+    BrokerDrain unauthenticated(AuthenticationException problem) {
+        return end(false, "no connection to it can be authenticated: " + problem.getMessage());
+    }
+
+    /** The broker does not know the request. */
+    BrokerDrain unsupported(String why) {
+        return end(false, "it cannot be asked: " + why);
+    }
+
+    /** The time is over; one that is done stays as it is. */
+    BrokerDrain late(long waitedMs) {
+        if (done) {
+            return this;
+        }
+        String why = waitsFor == null ? "it does not answer" : waitsFor;
+        return end(false, why + "; gave up after " + waitedMs + " ms and " + taken + " ids");
+    }
+
+    private BrokerDrain waits(String why) {
+        return new BrokerDrain(least, taken, why, false, null);
+    }
+
+    private BrokerDrain end(boolean unauthorized, String why) {
+        return new BrokerDrain(least, taken, waitsFor, true, new Undrained(unauthorized, why));
+    }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.sync.acls;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.MirrorState;
+import io.kmirrord.statemachine.settings.AclSettings;
+import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statetopic.AclScope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclBinding;
+
+/**
+ * Compares the ACLs of a mirror's source with those of the destination and decides, without any effect: what a round begins
+ * with, and a dry diff. Thread-safe; blocks.
+ *
+ * @param source the mirror's, as it is at the time of asking; may block
+ * @param ownTopics names of the state topic and its like
+ */
+public record AclReader(
+        MirrorState state, Supplier<SourceAcls> source, ClusterAcls destination, Set<String> ownTopics) {
+    public AclReader {
+        ownTopics = Set.copyOf(ownTopics);
+    }
+
+    /** Reads the state topic to its end. */
+    AclFacts facts() {
+        return state.read(view -> AclFacts.read(view, state.mirror())).orElse(AclFacts.NONE);
+    }
+
+    /** Decides what a round does; nothing where the mirror's ACLs are not to be synced. */
+    AclRound round() {
+        AclFacts facts = facts();
+        return facts.syncs()
+                ? compare(facts, Objects.requireNonNull(facts.settings()))
+                : AclRound.nothing(facts, List.of(), AclSides.NONE);
+    }
+
+    /**
+     * Decides what a sync of the declared scope would do, also where it is not enabled and before anything is mirrored; where
+     * none is declared, of all that can be synced.
+     *
+     * @throws NoAnswerException if a side does not answer, or the source is another cluster than the mirror's
+     */
+    AclRound read() {
+        AclFacts facts = facts();
+        AclSettings settings = facts.settings();
+        return settings == null
+                ? AclRound.nothing(facts, List.of(), AclSides.NONE)
+                : compare(facts, settings.declaredOrAll());
+    }
+
+    private AclRound compare(AclFacts facts, AclSettings settings) {
+        AclScope scope = new AclScope(settings);
+        AclAnswer here = await(destination::read);
+        SourceAcls requested = source.get();
+        AclAnswer there = await(requested.acls()::read);
+        requireSource(facts, there);
+        Set<AclBinding> local = here.acls();
+        Set<AclBinding> remote = there.acls();
+        if (local == null || remote == null) {
+            return AclRound.nothing(
+                    facts, unreadable(there, here), new AclSides(null, there.refusal(), here.refusal()));
+        }
+        AclSituation situation = new AclSituation(
+                remote,
+                local,
+                scope,
+                facts.memory(),
+                ownTopics,
+                requested.policy(),
+                there.addressRanges(),
+                here.addressRanges());
+        AclPlan plan = AclPlan.of(situation);
+        List<Skipped> users = plan.wanted().isEmpty()
+                ? List.of()
+                : AclUsers.notes(plan.wanted(), await(requested.acls()::users), await(destination::users));
+        return new AclRound(facts, plan, plan.skipped(), new AclSides(situation, null, null)).with(users);
+    }
+
+    /** Another cluster's ACLs say nothing of what was removed at the source. */
+    private void requireSource(AclFacts facts, AclAnswer there) {
+        String expected = facts.sourceClusterId();
+        if (expected != null && !expected.equals(there.clusterId())) {
+            throw new NoAnswerException("cluster " + there.clusterId() + " answered as the source of mirror '"
+                    + state.mirror() + "'; accepted: " + expected + ". Correct " + SourceSettings.WHERE);
+        }
+    }
+
+    private static List<Skipped> unreadable(AclAnswer there, AclAnswer here) {
+        List<Skipped> notes = new ArrayList<>();
+        AclRefusal source = there.refusal();
+        AclRefusal local = here.refusal();
+        if (source != null) {
+            notes.add(AclNotes.unreadable(true, source));
+        }
+        if (local != null) {
+            notes.add(AclNotes.unreadable(false, local));
+        }
+        return notes;
+    }
+}

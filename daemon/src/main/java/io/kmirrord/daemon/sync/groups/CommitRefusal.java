@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.sync.groups;
+
+/**
+ * Reasons why a group's commit was refused.
+ *
+ * @param hasMembers it has members by now, whose place is theirs
+ * @param text for operators: what is wrong, what to do
+ */
+public record CommitRefusal(boolean hasMembers, String text) {
+    public static final CommitRefusal MEMBERS = new CommitRefusal(true, "it has members at the destination by now");
+
+    /** It was refused for another reason, and its place is nobody's. */
+    public static CommitRefusal because(String text) {
+        return new CommitRefusal(false, text);
+    }
+}

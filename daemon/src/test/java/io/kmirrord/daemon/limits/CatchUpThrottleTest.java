@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Copies beside producers of a simulated broker, second by second. */
+final class CatchUpThrottleTest {
+    private static final double MB = 1e6;
+
+    private final CatchUpThrottle care = new CatchUpThrottle();
+    private final Random random = new Random(7);
+    /** What the copies could fetch in a second without limits. */
+    private double possible = 200 * MB;
+    /** Above this speed requests take longer. */
+    private double harmful = 60 * MB;
+
+    private double alone = 2;
+    /** By how much chance, and other work of the machine, change the time of all requests of a second. */
+    private double chance = 0.1;
+
+    /** What the source gets in a second, and what of it is not copied yet. */
+    private double written;
+
+    private double behind;
+
+    private int requests = 500;
+    private long limit;
+    private double speed;
+
+    /** Returns the mean speed over some seconds. */
+    private double run(int seconds) {
+        double sum = 0;
+        for (int second = 0; second < seconds; second++) {
+            speed = limit == 0 ? possible : Math.min((double) limit, possible);
+            double mean = alone * Math.max(1, speed / harmful) * Math.exp(chance * random.nextGaussian());
+            behind = Math.max(0, behind + written - speed);
+            limit = care.next(1, requests, Math.round(requests * mean * mean), Math.round(speed), Math.round(behind));
+            sum += speed;
+        }
+        return sum / seconds;
+    }
+
+    @Test
+    void copiesFindTheSpeedThatHarmsNobody() {
+        run(60);
+        assertThat(run(600)).isBetween(0.7 * harmful, 1.4 * harmful);
+    }
+
+    @Test
+    void aRestlessMachineIsNoReasonToSlowDown() {
+        chance = 0.6;
+        harmful = 1_000 * MB;
+        run(60);
+        assertThat(run(600)).isGreaterThan(0.5 * possible);
+    }
+
+    @Test
+    void nothingIsLimitedWithoutProducers() {
+        requests = 3;
+        run(1);
+        assertThat(run(60)).isEqualTo(possible);
+        assertThat(limit).isZero();
+    }
+
+    @Test
+    void producersThatComeLaterGetTheirUsualTimeToo() {
+        requests = 0;
+        run(60);
+        requests = 500;
+        run(10);
+        assertThat(run(600)).isBetween(0.7 * harmful, 1.4 * harmful);
+        requests = 0;
+        run(1);
+        assertThat(run(10)).isEqualTo(possible);
+    }
+
+    @Test
+    void copiesGoOnWhenRequestsTakeLongForAnotherReason() {
+        harmful = 1_000 * MB;
+        run(60);
+        alone = 40;
+        run(1);
+        for (int second = 0; second < 60; second++) {
+            run(1);
+            assertThat(speed).isGreaterThanOrEqualTo(0.1 * possible);
+        }
+        assertThat(run(60)).isGreaterThan(0.5 * possible);
+    }
+
+    @Test
+    void aMirrorIsNeverStarved() {
+        harmful = MB;
+        possible = 20 * MB;
+        run(60);
+        for (int second = 0; second < 600; second++) {
+            run(1);
+            assertThat(speed).isGreaterThanOrEqualTo(CatchUpThrottle.LEAST_BYTES);
+        }
+    }
+
+    @Test
+    void copiesCatchUpWithASourceThatIsWrittenToWhateverThatCostsProducers() {
+        harmful = MB;
+        written = 50 * MB;
+        behind = 10_000 * MB;
+        run(3_600);
+        assertThat(behind).isLessThan(1_000 * MB);
+    }
+
+    @Test
+    void theNextCopyBeginsSlowly() {
+        double fetches = possible;
+        possible = 0;
+        run(10);
+        possible = fetches;
+        run(1);
+        assertThat(speed).isEqualTo(CatchUpThrottle.LEAST_BYTES);
+        run(20);
+        assertThat(speed).isGreaterThan(harmful / 2);
+    }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statetopic.writer;
+
+import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.StateTopicException;
+import io.kmirrord.statetopic.StateTopicException.Reason;
+import io.kmirrord.statetopic.kafka.Problems;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
+
+/** Interpretation of a producer's error. Pure functions. */
+final class WriteError {
+    private WriteError() {}
+
+    /** Returns Refused or Again. */
+    static Attempt of(Throwable error, StateTopicConfig config) {
+        Throwable cause = root(error);
+        if (cause instanceof AuthorizationException || cause instanceof AuthenticationException) {
+            // A producer without any topic to write to is refused its id, with an error that speaks of the cluster.
+            String right = cause instanceof TransactionalIdAuthorizationException
+                    ? "WRITE on the transactional ids that begin with kmirrord-" + config.stateTopic() + "-"
+                    : "WRITE on topic " + config.stateTopic();
+            return new Attempt.Refused(Problems.of(cause, "writing to topic " + config.stateTopic(), right, config));
+        }
+        if (cause instanceof RecordTooLargeException
+                || cause instanceof InvalidRecordException
+                || cause instanceof PolicyViolationException) {
+            return new Attempt.Refused(new StateTopicException(
+                    Reason.INVALID,
+                    "topic " + config.stateTopic() + " does not take the record: " + Problems.text(cause)
+                            + ". Check max.message.bytes of the topic and the brokers' policies",
+                    cause));
+        }
+        return new Attempt.Again(cause);
+    }
+
+    /** Returns whether an error ends once brokers are back; a fence does not. */
+    static boolean isSilence(Throwable error) {
+        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+            if (cause instanceof RetriableException || cause instanceof java.util.concurrent.TimeoutException) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Producers wrap the error that decided in ones that say only that there was one. */
+    private static Throwable root(Throwable error) {
+        Throwable cause = Problems.unwrap(error);
+        while (cause.getClass() == KafkaException.class && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause;
+    }
+}
