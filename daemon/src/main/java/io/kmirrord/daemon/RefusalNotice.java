@@ -50,7 +50,7 @@ final class RefusalNotice {
             writing = false;
             writtenNs = System.nanoTime();
             if (problem != null) {
-                LOG.debug("nobody can be told by the state topic", problem);
+                LOG.debug("cannot report the refusal in the state topic", problem);
             }
         });
     }

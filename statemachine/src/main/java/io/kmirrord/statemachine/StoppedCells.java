@@ -18,7 +18,7 @@ record StoppedCells(PartitionState.Stopped state, Now now) implements LedCells {
 
     @Override
     public Step effectFailed(Event.EffectFailed event) {
-        return Step.ignore(state, "nothing is asked for in this state");
+        return Step.ignore(state, "this state requests no effect");
     }
 
     private Step act(PartitionState.Led taken) {

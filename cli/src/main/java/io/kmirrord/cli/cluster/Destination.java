@@ -100,7 +100,7 @@ public final class Destination implements AutoCloseable {
         if (health.state() == Health.State.LOST) {
             throw CliError.STATE_TOPIC_LOST.with(health.text());
         }
-        return CommandWaits.await(topic.read(question), limit, "a look at the state topic");
+        return CommandWaits.await(topic.read(question), limit, "a read of the state topic");
     }
 
     /** Writes, and returns once it is acknowledged. */

@@ -55,7 +55,7 @@ public enum CliError {
     NATIVE_MIRRORING(2013, "the destination mirrors by itself: %s", "a cluster is mirrored into by one of the two"),
     STATE_TOPIC_LOST(2014, "the state topic is lost: %s", "restore the topic, or mirrorctl state import"),
     REFUSED_BY_DAEMON(2015, "%s of mirror '%s' was refused: %s%s", "see the reason"),
-    OVERTAKEN(2016, "mirror '%s' was changed by another command at the same time", "look at it, then repeat"),
+    OVERTAKEN(2016, "mirror '%s' was changed by another command at the same time", "check it, then repeat"),
     IMPORT_REFUSED(2017, "not imported: %s", "see mirrorctl state import --help"),
     UNKNOWN_SALVAGE(2018, "mirror '%s' has no salvage '%s'", "mirrorctl salvage list shows those there are"),
     SALVAGE_ELSEWHERE(
@@ -97,7 +97,7 @@ public enum CliError {
             "nothing is known of mirror '%s', since partition %s of topic %s has no leader",
             "start one of its brokers, which kafka-topics.sh --describe names"),
 
-    OUT_OF_TIME(5001, "not done in time: %s", "look at the brokers, then repeat; what was begun may still happen"),
+    OUT_OF_TIME(5001, "not done in time: %s", "check the brokers, then repeat; what was begun may still happen"),
     NO_ANSWER(
             5002,
             "no daemon answered the request to %s topics of mirror '%s' within %s: %s; it stands until %s",

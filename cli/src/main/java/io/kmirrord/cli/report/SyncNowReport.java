@@ -43,14 +43,14 @@ public record SyncNowReport(
     public String summary() {
         var left = notSynced.values().stream().mapToInt(Integer::intValue).sum();
         return "sync " + mirror + ": " + message
-                + (left == 0 ? "" : "; " + left + " things are left alone: mirrorctl describe " + mirror);
+                + (left == 0 ? "" : "; " + left + " skipped: mirrorctl describe " + mirror);
     }
 
     @Override
     public String print() {
         var lines = new TreeMap<String, String>();
         topics.forEach((became, names) -> lines.put("topics " + became, names));
-        notSynced.forEach((subject, count) -> lines.put(subject + " left alone", Integer.toString(count)));
+        notSynced.forEach((subject, count) -> lines.put(subject + " skipped", Integer.toString(count)));
         return summary()
                 + lines.entrySet().stream()
                         .map(line -> System.lineSeparator() + "  " + line.getKey() + ": " + line.getValue())

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
         name = "history",
         description = {
             "Shows who changed what, when, and what came of it: the newest first.",
-            "Of a stop it tells the records that were lost and the transactions that were aborted. Names are as the clients gave"
+            "For a stop it shows the records that were lost and the transactions that were aborted. Names are as the clients gave"
                     + " them; the authorizer log of the brokers proves who wrote to the state topic."
         })
 final class HistoryCommand extends ClusterVerb {

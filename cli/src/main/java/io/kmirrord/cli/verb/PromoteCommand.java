@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
             "Waits until the destination has all that the source has, syncs group offsets once more, then makes the topics"
                     + " writable.",
             "Stop the producers at the source first: while they write, the wait does not end. When --timeout is over, who"
-                    + " still writes is told, everything goes on being mirrored, and the exit code is 8.",
+                    + " still writes is reported, everything goes on being mirrored, and the exit code is 8.",
             "The stop that follows has as long again. On a terminal it asks first; a script gives --yes."
         })
 final class PromoteCommand extends MirrorVerb {
@@ -90,7 +90,7 @@ final class PromoteCommand extends MirrorVerb {
             note("promote " + mirror + ": " + outcome.message());
             var skipped = outcome.details().getOrDefault("skipped", "");
             if (!skipped.isEmpty()) {
-                note("promote " + mirror + ": group offsets left alone: " + skipped);
+                note("promote " + mirror + ": group offsets skipped: " + skipped);
             }
             return;
         }

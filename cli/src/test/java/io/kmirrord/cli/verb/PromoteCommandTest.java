@@ -52,7 +52,7 @@ final class PromoteCommandTest {
         var run = cluster.run("promote", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("promote west: all 3 partitions are done");
-        assertThat(run.err()).contains("3 partitions have all", "group offsets left alone: group g: has members");
+        assertThat(run.err()).contains("3 partitions have all", "group offsets skipped: group g: has members");
         assertThat(values(cluster, RecordValue.PromoteRequest.class))
                 .containsExactly(
                         new RecordValue.PromoteRequest(List.of("orders", "users"), FakeCluster.NOW_MS + 60_000));

@@ -29,14 +29,14 @@ final class SyncCommandTest {
 
     @Test
     void whatTheDaemonFoundIsShownAndTheRequestGoes() {
-        answer(true, "everything was looked at", Map.of("started", "new-1,new-2", "topics", "1", "groups", "0"));
+        answer(true, "everything was checked", Map.of("started", "new-1,new-2", "topics", "1", "groups", "0"));
         var run = cluster.run("sync", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
                 .contains(
-                        "sync west: everything was looked at; 1 things are left alone: mirrorctl describe west",
+                        "sync west: everything was checked; 1 skipped: mirrorctl describe west",
                         "topics started: new-1,new-2",
-                        "groups left alone: 0");
+                        "groups skipped: 0");
         assertThat(values(cluster, RecordValue.SyncRequest.class))
                 .containsExactly(new RecordValue.SyncRequest(FakeCluster.NOW_MS + 60_000));
         assertThat(cluster.state.written()).contains(new StateRecord(new RecordKey.Request("west", "op-1"), null));

@@ -120,7 +120,7 @@ public final class DaemonSetting {
             "mirrors may name sources by their addresses alone, in plain text; for trials");
 
     static final Setting<Long> DISCOVERY_INTERVAL = TABLE.number(
-            "discovery.interval.ms", 30_000, 100, 86_400_000, "between two looks for new topics at the source");
+            "discovery.interval.ms", 30_000, 100, 86_400_000, "between two checks for new topics at the source");
     static final Setting<Endpoint> HTTP_LISTEN = TABLE.text(
             "http.listen", "127.0.0.1:9464", Endpoint::parse, "metrics and health, see [metrics.md](metrics.md)");
     static final Setting<Integer> PARTITION_SERIES_MAX = TABLE.integer(

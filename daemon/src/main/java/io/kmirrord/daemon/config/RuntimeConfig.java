@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param shards threads that decide for partitions
  * @param networkThreads event loops towards the source
  * @param summaryInterval between summary lines in the log
- * @param discoveryInterval between two looks for new topics at the source
+ * @param discoveryInterval between two checks for new topics at the source
  * @param httpListen where metrics and health are served
  * @param partitionSeriesMax partitions with metric series of their own
  */

@@ -66,7 +66,7 @@ record BrokerDrain(
 
     /** The broker does not know the request. */
     BrokerDrain unsupported(String why) {
-        return end(false, "it cannot be asked: " + why);
+        return end(false, "the request failed: " + why);
     }
 
     /** The time is over; one that is done stays as it is. */

@@ -97,7 +97,7 @@ public final class ControllerCalls {
                         return checked.problems();
                     }
                     Map<Integer, String> unknown = new HashMap<>();
-                    String why = "it cannot be asked: " + Problems.text(Problems.unwrap(problem));
+                    String why = "the request failed: " + Problems.text(Problems.unwrap(problem));
                     controllers.forEach(controller -> unknown.put(controller, why));
                     return unknown;
                 });

@@ -126,7 +126,7 @@ final class DiscoveryJob {
             source = SourceTopics.of(calls.source().allTopics());
         } catch (NoAnswerException e) {
             throw new RefusedException(
-                    Refusal.Code.SOURCE_UNREACHABLE, "the source cannot be asked for its topics: " + e.getMessage());
+                    Refusal.Code.SOURCE_UNREACHABLE, "cannot list the topics of the source: " + e.getMessage());
         }
         String known = facts.definition().sourceClusterId();
         if (known != null && !known.equals(source.clusterId())) {

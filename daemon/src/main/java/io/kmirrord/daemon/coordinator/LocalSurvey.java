@@ -123,7 +123,7 @@ final class LocalSurvey {
             try {
                 positions.put(partition, await(() -> answer));
             } catch (NoAnswerException e) {
-                LOG.debug("mirror {}: the source tells nothing of {}", calls.mirror(), partition, e);
+                LOG.debug("mirror {}: the source reports no position for {}", calls.mirror(), partition, e);
             }
         });
         return records(known, positions, logs);

@@ -83,7 +83,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
         try {
             report = await(() -> calls.parts().destination().drainProducerIds(nodes, least, atMost(DRAIN)));
         } catch (NoAnswerException e) {
-            throw notDrained("brokers cannot be asked for producer ids: " + e.getMessage());
+            throw notDrained("cannot request producer ids from the brokers: " + e.getMessage());
         }
         if (report.undrained().values().stream().anyMatch(why -> why.unauthorized())) {
             throw new RefusedException(

@@ -100,7 +100,7 @@ final class Promotion {
     /** Returns the partitions of the topics, once all are mirrored. */
     private Set<TopicPartition> partitions(PromotionFacts facts) {
         Map<String, DestinationAccess.Topic> there = await(
-                "the destination cannot be asked for its topics",
+                "cannot list the topics of the destination",
                 () -> calls.parts().destination().topics(facts.topics()));
         Set<TopicPartition> partitions = new HashSet<>();
         there.values()
@@ -170,7 +170,7 @@ final class Promotion {
             ClusterGroups source = calls.source().admin().groups();
             return await(() -> source.ranges(partitions));
         } catch (NoAnswerException e) {
-            throw new NoAnswerException("the source cannot be asked: " + e.getMessage(), e.reason());
+            throw new NoAnswerException("a request to the source failed: " + e.getMessage(), e.reason());
         }
     }
 

@@ -34,7 +34,7 @@ final class PromotionReport {
      * @param writers who wrote lately, by partition that grew
      */
     record Waiting(String text, String behind, String writers) {
-        static final Waiting NOTHING_KNOWN = on("the source was not asked yet");
+        static final Waiting NOTHING_KNOWN = on("the source was not checked yet");
 
         static Waiting on(String text) {
             return new Waiting(text, "", "");

@@ -200,12 +200,12 @@ final class StartJob {
             return SourceTopics.of(calls.source().allTopics());
         } catch (NoAnswerException e) {
             if (start.begun() && !expiresWithin(CHECK_AGAIN, start.request())) {
-                LOG.warn("mirror {}: its source cannot be asked for its topics: {}", calls.mirror(), e.getMessage());
+                LOG.warn("mirror {}: cannot list the topics of its source: {}", calls.mirror(), e.getMessage());
                 throw new NotYetException();
             }
             throw new RefusedException(
                     Refusal.Code.SOURCE_UNREACHABLE,
-                    "the source of mirror '" + calls.mirror() + "' cannot be asked for its topics: " + e.getMessage()
+                    "the source of mirror '" + calls.mirror() + "' does not list its topics: " + e.getMessage()
                             + "; check " + SourceSettings.WHERE + ", the network and the login in the profile");
         }
     }

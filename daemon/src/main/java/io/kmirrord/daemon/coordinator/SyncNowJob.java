@@ -47,7 +47,7 @@ final class SyncNowJob {
         syncs.forEach((subject, sync) -> rounds.add(() -> round(subject, sync)));
         Calls.all("kmirrord-sync-now", rounds);
         String message = problems.isEmpty()
-                ? "everything was looked at"
+                ? "everything was checked"
                 : "not synced: " + String.join("; ", problems.stream().sorted().toList());
         calls.answer(key, new RecordValue.Outcome(problems.isEmpty(), message, -1, 0, details));
     }

@@ -48,7 +48,7 @@ final class TopicCheck {
             return new Refusal(
                     Refusal.Code.NO_LEADER_EPOCH,
                     name
-                            + ": the source tells no leader epoch of at least one partition; accepted: sources of"
+                            + ": the source reports no leader epoch of at least one partition; accepted: sources of"
                             + " Kafka 2.1 and later whose partitions all had a leader once");
         }
         if (topic.highestEpoch() > EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY) {

@@ -297,7 +297,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
             return;
         }
         if (found.ownedByAnother()) {
-            LOG.info("{}: left alone, the fence belongs to another mirror", partition);
+            LOG.info("{}: skipped, the fence belongs to another mirror", partition);
             return;
         }
         Integer syncChanged = acting.put(partition, leadership.leaderEpoch());

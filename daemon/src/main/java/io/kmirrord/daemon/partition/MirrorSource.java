@@ -107,7 +107,7 @@ final class MirrorSource {
         return reported == null || reported.code() == FailureCode.SOURCE_TOPIC_DELETED
                 ? new EffectFailure(
                         FailureCode.SOURCE_UNREACHABLE,
-                        "the source does not know topic '" + partition.topic() + "', or may not tell")
+                        "the source does not know topic '" + partition.topic() + "', or denies access to it")
                 : new EffectFailure(reported.code(), reported.detail());
     }
 

@@ -113,7 +113,7 @@ final class SourceEffects {
             if (listed != null && !BatchRange.isOffset(listed.offset())) {
                 throw new CompletionException(new EffectFailure(
                         FailureCode.CORRUPT_DATA,
-                        "the source tells " + listed.offset() + " as the " + what + " of " + name + "; accepted: 0 to "
+                        "the source reports " + listed.offset() + " as the " + what + " of " + name + "; accepted: 0 to "
                                 + BatchRange.MOST_OFFSET));
             }
             return listed == null ? -1 : listed.offset();

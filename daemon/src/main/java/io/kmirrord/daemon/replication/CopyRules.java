@@ -80,7 +80,7 @@ final class CopyRules {
             return recovery.doubt(
                     head,
                     FailureCode.CORRUPT_DATA,
-                    "the source answered a batch that ends at offset " + batches.firstLastOffset() + " when asked for "
+                    "the source answered a batch that ends at offset " + batches.firstLastOffset() + " for a fetch at "
                             + end,
                     random);
         }

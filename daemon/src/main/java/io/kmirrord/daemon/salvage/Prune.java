@@ -36,7 +36,7 @@ final class Prune {
                 if (manifest != null) {
                     store.delete(manifest);
                     bytes += manifest.value().bytes();
-                    LOG.warn("salvage {} of mirror {} was deleted as asked", id, key.mirror());
+                    LOG.warn("salvage {} of mirror {} was deleted as requested", id, key.mirror());
                 }
             } catch (IOException e) {
                 LOG.error("salvage {} of mirror {} could not be deleted", id, key.mirror(), e);

@@ -215,7 +215,7 @@ final class StartPlanTest {
     @Test
     void epochsThatAreUnknownOrTooHighAreRefused() {
         source.topic("a", A, 3, -1);
-        refused(Refusal.Code.NO_LEADER_EPOCH, "tells no leader epoch", 5, "a");
+        refused(Refusal.Code.NO_LEADER_EPOCH, "reports no leader epoch", 5, "a");
         source.topic("a", A, (1 << 30) - 10);
         refused(Refusal.Code.EPOCH_LIMIT, "leader epoch 1073741814 at the source; accepted: up to 1006632950", 5, "a");
     }

@@ -190,13 +190,13 @@ class GroupStatesIT {
                     "group " + cell.group()
                             + " is a group of another type at the destination; rename one of the two (OTHER_KIND)";
                 case NOT_MIRRORING ->
-                    "topic " + cell.in().topic() + " group offsets are left alone where partitions are " + cell.in()
+                    "topic " + cell.in().topic() + " group offsets are skipped where partitions are " + cell.in()
                             + " (NOT_MIRRORING)";
             };
         }
 
         static String active(String group) {
-            return "group " + group + " has members at the destination, whose place is theirs (GROUP_ACTIVE)";
+            return "group " + group + " has members at the destination, who commit their own offsets (GROUP_ACTIVE)";
         }
     }
 

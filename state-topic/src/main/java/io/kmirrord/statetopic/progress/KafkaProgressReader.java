@@ -63,7 +63,7 @@ public final class KafkaProgressReader implements ProgressReader {
         try {
             executor.execute(() -> answer(mirror, answer));
         } catch (RejectedExecutionException e) {
-            LOG.debug("Asked after the close", e);
+            LOG.debug("Read requested after the close", e);
             answer.completeExceptionally(closed());
         }
         return answer.whenComplete((read, error) -> open.remove(id));

@@ -87,12 +87,12 @@ final class HealthRules {
             doubts++;
             return doubts >= CHECKS || !vanished.isEmpty()
                     ? new Health(Health.State.LOST, doubt + REMEDY)
-                    : new Health(Health.State.UNREACHABLE, doubt + "; looking again");
+                    : new Health(Health.State.UNREACHABLE, doubt + "; checking again");
         }
         doubts = 0;
         String shorter = shorter(seen);
         if (!shorter.isEmpty()) {
-            return new Health(Health.State.UNREACHABLE, shorter + "; looking again");
+            return new Health(Health.State.UNREACHABLE, shorter + "; checking again");
         }
         String waiting = waiting(seen, nowMs);
         return waiting.isEmpty() ? Health.HEALTHY : new Health(Health.State.UNREACHABLE, waiting);

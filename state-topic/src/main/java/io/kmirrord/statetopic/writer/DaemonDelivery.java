@@ -151,7 +151,7 @@ final class DaemonDelivery implements Delivery {
         } catch (InterruptException e) {
             throw e;
         } catch (RuntimeException e) {
-            LOG.debug("The coordinator does not tell who writes: {}", e.toString());
+            LOG.debug("The transaction coordinator does not report the producer: {}", e.toString());
             return false;
         } finally {
             nextCheckNs = nanos.getAsLong() + CHECK_NS;

@@ -39,7 +39,7 @@ record TimeoutOwnership(StateTopicConfig config, int nodeId, int timeoutMs) impl
         try {
             return ask().producerId();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("The coordinator does not tell the producer id", e);
+            LOG.debug("The transaction coordinator does not report the producer id", e);
             return -1;
         }
     }

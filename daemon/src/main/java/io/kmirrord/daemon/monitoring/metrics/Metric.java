@@ -23,7 +23,7 @@ public enum Metric {
     NOT_SYNCED(
             Kind.GAUGE,
             "kmirrord_not_synced",
-            "Groups, configs and the like that are left alone, by reason; published by the mirror's coordinator,"
+            "Groups, configs and the like that are skipped, by reason; published by the mirror's coordinator,"
                     + " named by mirrorctl describe",
             "mirror",
             "reason"),

@@ -95,7 +95,7 @@ public final class ServiceNotifier implements AutoCloseable {
         try {
             command.send(assignments);
         } catch (IOException e) {
-            LOG.warn("systemd was not told {}: {}", assignments, e.getMessage());
+            LOG.warn("cannot notify systemd of {}: {}", assignments, e.getMessage());
         }
     }
 

@@ -76,7 +76,7 @@ final class AclNotes {
                 AclReason.USERS_UNREADABLE,
                 (atSource ? "the users of the source" : "the users here") + " cannot be read: " + text
                         + "; grant DESCRIBE" + " on the cluster to " + principal(atSource)
-                        + ", or unknown principals are not told");
+                        + ", or unknown principals are not reported");
     }
 
     /** What keeps a side's ACLs from being read. */

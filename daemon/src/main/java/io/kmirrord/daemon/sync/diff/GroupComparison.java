@@ -97,7 +97,7 @@ public record GroupComparison(
         if (ordinary) {
             words.add("synced every " + intervalMs + " ms");
         } else if (kinds.get(group) == GroupList.Kind.ACTIVE) {
-            words.add("has members here, whose place is theirs");
+            words.add("has members here, who commit their own offsets");
         } else if (kinds.get(group) == GroupList.Kind.OTHER) {
             words.add("is no consumer group here; rename one of the two");
         } else if (states.get(partition) != StateName.MIRRORING) {

@@ -69,7 +69,7 @@ public record GroupReading(GroupList list, GroupOffsets offsets) {
                     Subject.GROUPS,
                     side,
                     "those of a coordinator cannot be listed at the " + side + ": " + problem,
-                    "look at the brokers there, then repeat"));
+                    "check the brokers there, then repeat"));
         }
         Map<String, String> failed = read.offsets().failed();
         for (String why : new TreeSet<>(failed.values())) {

@@ -120,13 +120,13 @@ public record TopicComparison(
             return "the mirror has stopped it";
         }
         if (desired != null) {
-            return "desired state " + desired + ", not created here yet or deleted here; describe tells which";
+            return "desired state " + desired + ", not created here yet or deleted here; describe shows which";
         }
         return elsewhere.getOrDefault(name, "not started: mirrorctl start, or discovery, creates it");
     }
 
     private String local(String name) {
         return elsewhere.getOrDefault(
-                name, "a topic of this name that the mirror does not mirror; start tells whether it can be");
+                name, "a topic of this name that the mirror does not mirror; start shows whether it can be");
     }
 }

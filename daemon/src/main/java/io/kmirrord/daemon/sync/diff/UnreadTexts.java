@@ -38,7 +38,7 @@ public final class UnreadTexts {
                     subject, side, where + Problems.text(problem), "correct the credentials of " + principal(side));
         }
         if (problem instanceof TimeoutException || problem instanceof org.apache.kafka.common.errors.TimeoutException) {
-            return new Unread(subject, side, where + "no answer in time", "look at the brokers there, then repeat");
+            return new Unread(subject, side, where + "no answer in time", "check the brokers there, then repeat");
         }
         return new Unread(subject, side, where + Problems.text(problem), "see the reason, then repeat");
     }

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.sync.groups;
 /**
  * Reasons why a group's commit was refused.
  *
- * @param hasMembers it has members by now, whose place is theirs
+ * @param hasMembers it has members by now, who commit their own offsets
  * @param text for operators: what is wrong, what to do
  */
 public record CommitRefusal(boolean hasMembers, String text) {

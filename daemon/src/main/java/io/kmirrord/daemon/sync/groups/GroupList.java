@@ -19,7 +19,7 @@ public record GroupList(Map<String, Kind> groups, List<String> problems) {
     public enum Kind {
         /** Nobody is a member of it. */
         EMPTY,
-        /** It has members, whose place is theirs. */
+        /** It has members, who commit their own offsets. */
         ACTIVE,
         /** Of another type than those that are requested. */
         OTHER

@@ -43,7 +43,7 @@ final class GroupPlanner {
                 "group",
                 shown(pair.group()),
                 Reason.GROUP_ACTIVE.name(),
-                "has members at the destination, whose place is theirs");
+                "has members at the destination, who commit their own offsets");
     }
 
     void ahead(Pair pair) {
@@ -82,7 +82,7 @@ final class GroupPlanner {
                 "partition",
                 partition.toString(),
                 Reason.LOG_MOVED.name(),
-                "its log began above its end when it was looked at, as just after a restart of its mirroring: its groups"
+                "its log began above its end when it was checked, as just after a restart of its mirroring: its groups"
                         + " wait for the next round");
     }
 
@@ -101,7 +101,7 @@ final class GroupPlanner {
                 "partition",
                 partition.toString(),
                 "SOURCE_LOG_UNREADABLE",
-                "its groups wait, as the source does not tell what it has in front of the copy: " + why);
+                "its groups wait, as the source does not report its records below the copy's log start: " + why);
     }
 
     void unreadable(String group, String where, String why) {
@@ -121,7 +121,7 @@ final class GroupPlanner {
                 "topic",
                 topic,
                 Reason.NOT_MIRRORING.name(),
-                "group offsets are left alone where partitions are " + String.join(", ", states)));
+                "group offsets are skipped where partitions are " + String.join(", ", states)));
         return new GroupPlan(commits, outcomes, List.copyOf(skipped.values()), undecided);
     }
 }

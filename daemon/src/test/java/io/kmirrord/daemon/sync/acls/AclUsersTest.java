@@ -52,7 +52,7 @@ final class AclUsersTest {
                 .extracting(Skipped::text)
                 .containsExactly(
                         "the users here cannot be read: no; grant DESCRIBE on the cluster to the daemons' principal,"
-                                + " or unknown principals are not told");
+                                + " or unknown principals are not reported");
         assertThat(AclUsers.notes(WANTED, DENIED, users("a")).get(0).text())
                 .contains("the users of the source cannot be read")
                 .contains("the mirror's principal there");

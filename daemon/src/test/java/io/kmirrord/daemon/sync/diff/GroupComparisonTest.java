@@ -73,7 +73,7 @@ final class GroupComparisonTest {
         reported = Map.of();
 
         kinds.put("g", GroupList.Kind.ACTIVE);
-        assertThat(only().note()).isEqualTo("behind by 10; has members here, whose place is theirs");
+        assertThat(only().note()).isEqualTo("behind by 10; has members here, who commit their own offsets");
         assertThat(only().intended()).isFalse();
         kinds.put("g", GroupList.Kind.EMPTY);
 

@@ -41,7 +41,7 @@ final class SocketBridgeClient implements BridgeClient {
                             ErrorCode.OVERLOADED,
                             config.maxInFlightBytes(),
                             inFlightBytes.get() + " bytes are in flight and " + bytes
-                                    + " are asked for; accepted: at most " + config.maxInFlightBytes()
+                                    + " are requested; accepted: at most " + config.maxInFlightBytes()
                                     + "; await an answer first"));
             return future;
         }

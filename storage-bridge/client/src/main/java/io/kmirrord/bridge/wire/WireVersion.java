@@ -32,7 +32,7 @@ public final class WireVersion {
             throw new BridgeException(
                     ErrorCode.UNSUPPORTED_VERSION,
                     MAX,
-                    "wire versions " + theirMin + " to " + theirMax + " asked for, this side speaks " + MIN + " to "
+                    "wire versions " + theirMin + " to " + theirMax + " requested, this side speaks " + MIN + " to "
                             + MAX + "; upgrade the older of daemon and storage bridge");
         }
         return version;

@@ -50,7 +50,7 @@ final class Refusals {
                 LOG.info(text);
             }
         } catch (RuntimeException | LinkageError e) {
-            LOG.error("refused a write to topic '{}', and cannot tell of whom", topic, e);
+            LOG.error("refused a write to topic '{}', from a client that is not known", topic, e);
         }
         return reason;
     }

@@ -116,7 +116,7 @@ final class CreateTopicOp {
                 throw new BridgeException(
                         ErrorCode.NOT_MONOTONIC,
                         fence.generation(),
-                        "topic '" + request.name() + "' is in generation " + fence.generation() + ", asked for was "
+                        "topic '" + request.name() + "' is in generation " + fence.generation() + ", requested was "
                                 + request.fence().generation());
             }
             return true;

@@ -56,7 +56,7 @@ final class FenceAdvance {
             throw new BridgeException(
                     ErrorCode.NOT_FENCED,
                     "the fence of '" + topic + "' in generation " + fence.generation() + " is " + Phase.STOPPED + ", "
-                            + request.phase() + " was asked for");
+                            + request.phase() + " was requested");
         }
     }
 

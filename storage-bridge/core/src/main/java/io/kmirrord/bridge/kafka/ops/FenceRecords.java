@@ -39,7 +39,7 @@ final class FenceRecords {
             throw new BridgeException(
                     ErrorCode.NOT_MONOTONIC,
                     "the present fence of topic id " + TopicIds.toText(topicId)
-                            + " cannot be read and is left alone; use the bridge that wrote it: " + e.getMessage());
+                            + " cannot be read and stays unchanged; use the bridge that wrote it: " + e.getMessage());
         }
     }
 

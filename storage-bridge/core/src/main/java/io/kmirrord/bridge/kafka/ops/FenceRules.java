@@ -120,7 +120,7 @@ final class FenceRules {
             throw new BridgeException(
                     ErrorCode.INVALID_REQUEST,
                     "fence '" + next.toText() + "' opens a partition without a stop epoch, by which mirrored producers "
-                            + "are told from local ones; accepted: the first epoch of the block that the stop raised to");
+                            + "are distinguished from local ones; accepted: the first epoch of the block that the stop raised to");
         }
     }
 

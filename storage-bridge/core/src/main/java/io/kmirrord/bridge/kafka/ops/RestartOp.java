@@ -88,7 +88,7 @@ final class RestartOp {
     }
 
     private static Restart cut(Replica replica, long offset, CutBarrier.Kind kind, Restart done) throws BridgeException {
-        String why = "a restart leaves nothing by which an absent replica could be told apart";
+        String why = "a restart leaves nothing by which an absent replica could be recognized";
         CutOps.checkAllInSync(replica, why);
         CutOps.checkAllKnown(replica, why);
         PartitionSlot slot = replica.slot();
