@@ -4,7 +4,7 @@ package io.kmirrord.daemon;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.config.DaemonConfig;
-import io.kmirrord.daemon.coordinator.HeartbeatWriter;
+import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.monitoring.http.QueueProbe;
 import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon;
 
-import io.kmirrord.daemon.coordinator.SourceAccess;
+import io.kmirrord.daemon.coordinator.job.SourceAccess;
 import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;

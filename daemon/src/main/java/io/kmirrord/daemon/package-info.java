@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The daemon: copies mirror topics into the partitions that its broker leads, and coordinates mirrors. docs/architecture.md has the
- * packages and threads.
+ * Starts the daemon and connects its parts. docs/architecture.md lists the packages.
  *
- * <p>Threading, for all packages below: {@code kmirrord-node} and {@code kmirrord-shard-N} are event queues, {@code
- * kmirrord-net-N} and {@code kmirrord-bridge-client} read and write connections. None of them blocks; what they hand to each other
- * is an event in a queue.
+ * <p>Threads: kmirrord-node and kmirrord-shard-N are event queues and never block. Other threads post to them.
  */
 @NullMarked
 package io.kmirrord.daemon;

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Checks of a source from this host, as {@code mirrorctl check} and {@code create --check} request them. */
+/**
+ * Checks a source from this host, for mirrorctl check and create --check.
+ *
+ * <p>Threads: checks block, and run one after the other on kmirrord-check.
+ */
 @NullMarked
 package io.kmirrord.daemon.check;
 

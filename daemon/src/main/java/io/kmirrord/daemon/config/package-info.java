@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The properties file: one immutable record per concern, every problem reported at once. Pure, but for the one class
- * that reads the file.
+ * Reads the properties file into immutable records, and reports all its problems at once.
+ *
+ * <p>Threads: none of its own. ConfigFile blocks the caller while it reads; the rest is pure.
  */
 @NullMarked
 package io.kmirrord.daemon.config;

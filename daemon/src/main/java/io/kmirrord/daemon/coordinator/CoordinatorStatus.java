@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
+import io.kmirrord.daemon.coordinator.watch.Unowned;
+
 import io.kmirrord.daemon.sync.groups.GroupSync;
 import java.util.List;
 import java.util.Map;

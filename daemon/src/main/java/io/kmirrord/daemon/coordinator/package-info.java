@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Coordinates the mirrors whose partition of the state topic the local broker leads: starts topics, discovers new ones and
- * more partitions, and watches that every partition has an actor. Writes the heartbeats of this daemon, too.
+ * Coordinates the mirrors whose state topic partition the local broker leads. MirrorLease lists all jobs.
  *
- * <p>Decisions are pure values. {@link io.kmirrord.daemon.coordinator.MirrorCoordinator} is confined to one event queue; each
- * {@link io.kmirrord.daemon.coordinator.MirrorLease} runs the jobs of its mirror, which block, on three threads.
+ * <p>Threads: MirrorCoordinator runs on kmirrord-node. Jobs block, on three threads for each mirror.
  */
 @NullMarked
 package io.kmirrord.daemon.coordinator;

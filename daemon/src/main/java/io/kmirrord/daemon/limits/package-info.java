@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Limits of what is fetched: set by operators, and found by how the local broker's clients fare. */
+/**
+ * Throttles fetches, by the operator's limits and by the produce latency of the local broker.
+ *
+ * <p>Threads: kmirrord-limits sets the rates and releases waiting fetches. Shards call FetchPace.
+ */
 @NullMarked
 package io.kmirrord.daemon.limits;
 

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Service around the engine: metrics, health pages and systemd, tied together for {@code Main}. */
+/**
+ * Connects metrics, health pages and systemd notifications for Main.
+ *
+ * <p>Threads: none of its own; see the packages below.
+ */
 @NullMarked
 package io.kmirrord.daemon.monitoring;
 

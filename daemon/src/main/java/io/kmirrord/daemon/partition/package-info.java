@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Runs the state machine of {@link io.kmirrord.statemachine} for the partitions that the local broker leads, and follows their
- * leadership through the bridge.
+ * Runs the state machine for each mirror partition that the local broker leads, and carries out its effects.
  *
- * <p>Threads: one <em>node queue</em> follows leadership, the state topic and the sources; <em>shards</em> are queues that own
- * actors, one for each mirror partition led here, which never change shard. What crosses goes through a post.
+ * <p>Threads: Engine runs on kmirrord-node. Each PartitionActor stays on one kmirrord-shard-N.
  */
 @NullMarked
 package io.kmirrord.daemon.partition;

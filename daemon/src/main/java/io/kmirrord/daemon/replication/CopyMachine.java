@@ -23,6 +23,9 @@ import java.util.random.RandomGenerator;
  *  any --------- diverged, gap, error that will not pass, blocker --> ENDED, reported
  *  any --------- error that may pass, SLE at the DLE, no leader -----> WAITING
  * </pre>
+ *
+ * <p>An effect carries the number of its attempt, and the outcome of an earlier attempt is ignored. An append comes
+ * before the fetch of the batches that follow it.
  */
 public final class CopyMachine {
     private final Recovery recovery;

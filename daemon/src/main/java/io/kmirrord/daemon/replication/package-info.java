@@ -1,13 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Copies partitions: fetches from source brokers for many at once, and appends what they send.
+ * Fetches batches from the source and appends them. The pure CopyMachine runs inside the state MIRRORING.
  *
- * <p>{@link io.kmirrord.daemon.replication.CopyMachine} decides for one partition and is pure: no clock, no thread, no I/O, no
- * log; randomness is an argument. An effect carries the number of its attempt, and the outcome of an earlier attempt is
- * ignored. {@link io.kmirrord.daemon.replication.CopyEffect.Append} comes before the fetch of what follows it.
- *
- * <p>Threading: everything else is confined to the event queue of one shard; futures of the protocol client come back as events
- * of that queue.
+ * <p>Threads: the partition's kmirrord-shard-N; responses come back as its events. Only ContentChecks runs elsewhere.
  */
 @NullMarked
 package io.kmirrord.daemon.replication;

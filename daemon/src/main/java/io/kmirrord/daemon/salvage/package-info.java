@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Records that cuts remove, saved: the files on this host, and their inventory in the state topic. Files are touched on the
- * executor for blocking work alone.
+ * Stores the records that cuts remove in files on this host, and lists these files in the state topic.
+ *
+ * <p>Threads: file access blocks on kmirrord-file. The inventory runs on kmirrord-node.
  */
 @NullMarked
 package io.kmirrord.daemon.salvage;

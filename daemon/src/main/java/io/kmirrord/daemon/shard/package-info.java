@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The threads of a daemon: event queues, which confine state and never block, and task threads, which run blocking code from
- * top to bottom.
+ * Provides the two kinds of thread that a daemon uses.
+ *
+ * <p>Threads: an EventQueue owns state and never blocks. A TaskThread runs blocking jobs until its lease ends.
  */
 @NullMarked
 package io.kmirrord.daemon.shard;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Source cluster as it was last seen: topics, leaders, topic configs. {@link io.kmirrord.daemon.source.SourceView} is
- * immutable; {@link io.kmirrord.daemon.source.SourceWatcher} is confined to one event queue.
+ * Tracks the topics, leaders and topic configs of a source cluster, and provides its Admin client.
+ *
+ * <p>Threads: SourceWatcher runs on kmirrord-node; its views are immutable. kmirrord-io-1 creates the Admin client.
  */
 @NullMarked
 package io.kmirrord.daemon.source;

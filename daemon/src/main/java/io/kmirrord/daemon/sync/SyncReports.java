@@ -16,6 +16,9 @@ import java.util.stream.IntStream;
 
 /** Reports of what a sync leaves alone. Pure. */
 public final class SyncReports {
+    /** Subject of the reports of topic discovery. */
+    public static final String TOPICS = "topics";
+
     /** Of a report, whose record must stay small. */
     private static final int SKIPPED_SHOWN = 100;
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Compares the replicas of mirror partitions with their source, batch by batch, while data flow. One thread with blocking calls;
- * what differs and what is due are pure functions.
+ * Compares the replicas of mirror partitions with their source, batch by batch, while copying goes on.
+ *
+ * <p>Threads: reads block on kmirrord-verify. Plans and comparisons are pure.
  */
 @NullMarked
 package io.kmirrord.daemon.verify;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
+import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
+
 import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.daemon.fake.FakeAccounts;
 import io.kmirrord.daemon.fake.FakeAcls;
@@ -26,23 +28,23 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The coordinator of node 1 with everything around it in memory; nothing of it is started yet. */
-final class CoordinatorFixture implements AutoCloseable {
-    final FakeStateTopic topic = new FakeStateTopic();
-    final States states = new States(topic);
-    final FakeTopics source = new FakeTopics();
-    final FakeDestination destination = new FakeDestination();
-    final FakeGroups groups = new FakeGroups();
+public final class CoordinatorFixture implements AutoCloseable {
+    public final FakeStateTopic topic = new FakeStateTopic();
+    public final States states = new States(topic);
+    public final FakeTopics source = new FakeTopics();
+    public final FakeDestination destination = new FakeDestination();
+    public final FakeGroups groups = new FakeGroups();
     final FakeGroups shares = new FakeGroups();
-    final FakeConfigs configs = new FakeConfigs();
-    final FakeAccounts accounts = new FakeAccounts();
-    final FakeAcls acls = new FakeAcls("destination");
-    final EventQueue queue = new EventQueue("kmirrord-coordinator");
-    final AtomicLong clock = new AtomicLong(1_000_000);
+    public final FakeConfigs configs = new FakeConfigs();
+    public final FakeAccounts accounts = new FakeAccounts();
+    public final FakeAcls acls = new FakeAcls("destination");
+    public final EventQueue queue = new EventQueue("kmirrord-coordinator");
+    public final AtomicLong clock = new AtomicLong(1_000_000);
     final AtomicLong nanos = new AtomicLong();
-    final FakeBridge bridge = new FakeBridge();
-    final FakeController controller =
+    public final FakeBridge bridge = new FakeBridge();
+    public final FakeController controller =
             new FakeController(created -> destination.topic(created.name(), created.topicId(), created.partitions()));
-    final MirrorCoordinator coordinator;
+    public final MirrorCoordinator coordinator;
 
     CoordinatorFixture() {
         this(Duration.ofMillis(50));
@@ -55,7 +57,7 @@ final class CoordinatorFixture implements AutoCloseable {
     }
 
     /** Starts the coordinator, which hears its own daemon twice and leads the partition of mirror m. */
-    void start() {
+    public void start() {
         coordinator.start();
         states.beat(1, 1, true);
         states.beat(1, 2, true);

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
+import io.kmirrord.daemon.coordinator.watch.Unowned;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.BridgeException;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.RecordedStates;
 import io.kmirrord.statemachine.Desired;
@@ -17,10 +19,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Records of a state topic in memory, as operators and daemons write them. */
-final class States {
+public final class States {
     private final FakeStateTopic topic;
 
-    States(FakeStateTopic topic) {
+    public States(FakeStateTopic topic) {
         this.topic = topic;
     }
 
@@ -29,7 +31,7 @@ final class States {
     }
 
     /** Gives the mirror further settings. */
-    void configure(String name, @Nullable String clusterId, Map<String, String> config, List<String> includes) {
+    public void configure(String name, @Nullable String clusterId, Map<String, String> config, List<String> includes) {
         mirror(name, 2, clusterId, config, includes, List.of());
     }
 
@@ -48,27 +50,27 @@ final class States {
                 new RecordValue.Mirror(all, includes, excludes, clusterId, 1, false, 0));
     }
 
-    void desired(String mirror, String name, @Nullable UUID id, long generation, int revision, Desired desired) {
+    public void desired(String mirror, String name, @Nullable UUID id, long generation, int revision, Desired desired) {
         topic.put(
                 new RecordKey.MirrorTopic(mirror, name, generation, revision, "op"),
                 new RecordValue.MirrorTopic(id, desired, false, false, 0));
     }
 
-    void state(String mirror, String name, UUID id, int partition, long generation, StateName state) {
+    public void state(String mirror, String name, UUID id, int partition, long generation, StateName state) {
         StateRecord record = RecordedStates.of(mirror, name, id, partition, generation, state, null);
         topic.put(record.key(), record.value());
     }
 
-    void failed(String mirror, String name, UUID id, int partition, long generation, FailureCode code) {
+    public void failed(String mirror, String name, UUID id, int partition, long generation, FailureCode code) {
         StateRecord record = RecordedStates.failed(mirror, name, id, partition, generation, new Failure(code, "so"));
         topic.put(record.key(), record.value());
     }
 
-    void beat(int node, long beat, boolean linked) {
+    public void beat(int node, long beat, boolean linked) {
         topic.put(new RecordKey.Heartbeat(node), new RecordValue.Heartbeat(beat, "host", "1.0", linked, 0));
     }
 
-    MirrorFacts facts(String mirror) {
+    public MirrorFacts facts(String mirror) {
         return topic.ask(view -> MirrorFacts.read(view, mirror, 0).orElseThrow());
     }
 }

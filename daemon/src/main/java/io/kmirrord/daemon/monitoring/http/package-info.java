@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Pages for monitoring: {@code /metrics}, {@code /healthz}, {@code /readyz}.
+ * Serves /metrics, /healthz and /readyz.
  *
- * <p>Threading: requests run on {@code kmirrord-http-N}, four at most, which may wait for the engine's answer but never
- * without a deadline. Nothing here runs on a thread of the engine but the completion of such an answer.
+ * <p>Threads: up to four kmirrord-http-N. They wait for the engine, always with a deadline.
  */
 @NullMarked
 package io.kmirrord.daemon.monitoring.http;

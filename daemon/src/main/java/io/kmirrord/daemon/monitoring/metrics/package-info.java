@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Metrics of the daemon, in the exposition format of Prometheus.
+ * Publishes the Prometheus metrics that Metric lists. Unbounded values, such as group ids, are never labels.
  *
- * <p>Two ways in: the engine reports events to {@link io.kmirrord.daemon.monitoring.metrics.EngineMetrics} as they happen, and
- * answers with a {@link io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot} when somebody scrapes. Names, labels and help texts
- * stand in {@link io.kmirrord.daemon.monitoring.metrics.Metric} and nowhere else. What has no
- * bound, such as a consumer group, is never a label.
+ * <p>Threads: any thread reports events to EngineMetrics. A scrape reads a DaemonSnapshot on its HTTP thread.
  */
 @NullMarked
 package io.kmirrord.daemon.monitoring.metrics;

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Reports of a daemon to its operator, in its log and in the progress topic. */
+/**
+ * Reports progress and stalled partitions, in the daemon's log and in the progress topic.
+ *
+ * <p>Threads: kmirrord-node. Nothing blocks.
+ */
 @NullMarked
 package io.kmirrord.daemon.monitoring.report;
 

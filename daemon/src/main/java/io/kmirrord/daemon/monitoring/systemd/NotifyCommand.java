@@ -15,6 +15,10 @@ import java.util.concurrent.TimeUnit;
  *
  * @param program path, or a name to look for on PATH
  * @param deadline after which the program is killed
+ *
+ * <p>The JDK has no Unix datagram sockets. systemd-notify is part of systemd, supports abstract sockets, and waits
+ * until systemd has identified the sender. The unit needs {@code NotifyAccess=all}, because a child process sends the
+ * message.
  */
 record NotifyCommand(Path program, Duration deadline) {
     private static final int OUTPUT_BYTES = 4_096;

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Finds record batches that would harm a broker which reads their records. */
+/**
+ * Finds record batches that would harm a broker that reads their records.
+ *
+ * <p>Threads: kmirrord-check-MIRROR, because decompression takes too long for a shard.
+ */
 @NullMarked
 package io.kmirrord.daemon.replication.check;
 

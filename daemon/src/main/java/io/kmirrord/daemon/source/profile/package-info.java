@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Source profiles: files of this host that say where a source is, how to log in there, and what may be taken from it. A record
- * of the state topic names one and can change none. Reading them blocks.
+ * Reads source profiles: files on this host with the address, credentials and allowed topics of a source.
+ *
+ * <p>Threads: none of its own. Reading a profile blocks the caller.
  */
 @NullMarked
 package io.kmirrord.daemon.source.profile;

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Settings of a cluster for its clients as a whole: quotas, and the names of its SCRAM users. Read only. */
+/**
+ * Reads the client quotas and SCRAM user names of a cluster, for mirrorctl diff.
+ *
+ * <p>Threads: none of its own. Calls return futures of the Admin client.
+ */
 @NullMarked
 package io.kmirrord.daemon.sync.accounts;
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The sync of ACLs (design section 9): what both clusters have in the declared scope, what becomes of it, and who does it.
- * Decisions are pure; the rest blocks.
+ * Syncs the ACLs in the declared scope: AclReader reads, AclPlan decides, AclWrites applies.
+ *
+ * <p>Threads: a round blocks its caller, usually kmirrord-sync-MIRROR. Plans are pure.
  */
 @NullMarked
 package io.kmirrord.daemon.sync.acls;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The sync of topic configs (design section 9): what both clusters have, what becomes of it, and who does it. Decisions are
- * pure; the rest blocks.
+ * Syncs topic configs: ConfigSync reads, ConfigPlan decides, ConfigWrites applies.
+ *
+ * <p>Threads: a round blocks its caller, usually kmirrord-sync-MIRROR. Plans are pure.
  */
 @NullMarked
 package io.kmirrord.daemon.sync.configs;

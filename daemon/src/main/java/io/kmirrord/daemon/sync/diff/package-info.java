@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The comparison of a mirror's source with what is here (design section 9): what counts as a difference, subject by subject,
- * and the report on a side that could not be read. Pure, but for {@link Reading}, which waits.
+ * Compares source and destination for mirrorctl diff, one class for each subject.
+ *
+ * <p>Threads: comparisons are pure. Reading waits for a cluster on kmirrord-diff.
  */
 @NullMarked
 package io.kmirrord.daemon.sync.diff;

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.heartbeat;
+
+import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.Health;
+import io.kmirrord.statetopic.StateTopic;
+import io.kmirrord.statetopic.StateWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the heartbeat of this daemon every 5 s, and at once when the bridge of its node becomes linked or is lost. Confined to
+ * its queue, but for {@link #start}; ends with the queue.
+ *
+ * <p>Heartbeats have a writer without transactions of their own: neither a coordinator that is down nor thousands of states
+ * that are written before them make this daemon look dead.
+ */
+public final class HeartbeatWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatWriter.class);
+
+    public static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration CHECK_EVERY = Duration.ofMillis(500);
+
+    private final EventQueue queue;
+    private final BridgeClient bridge;
+    private final StateTopic topic;
+    private final StateWriter writer;
+    private final StateWriter ofStates;
+    private final Self self;
+    private final LongSupplier nowMs;
+    private long beat;
+    private long lastMs;
+    private boolean linked;
+    private boolean writing;
+    private boolean asking;
+    /** Counts of our own heartbeats that were not read yet. One whose write failed may arrive all the same. */
+    private final NavigableSet<Long> unread = new TreeSet<>();
+
+    /** Identity of this daemon. {@code host} and {@code version} are for operators. */
+    public record Self(int nodeId, String host, String version) {}
+
+    /**
+     * @param writer for heartbeats alone
+     * @param ofStates the transactional writer of this daemon, which learns from each write whether a later daemon of this node
+     *     took over
+     * @param nowMs wall clock
+     */
+    public HeartbeatWriter(
+            EventQueue queue,
+            BridgeClient bridge,
+            StateTopic topic,
+            StateWriter writer,
+            StateWriter ofStates,
+            Self self,
+            LongSupplier nowMs) {
+        this.queue = queue;
+        this.bridge = bridge;
+        this.topic = topic;
+        this.writer = writer;
+        this.ofStates = ofStates;
+        this.self = self;
+        this.nowMs = nowMs;
+        this.lastMs = Long.MIN_VALUE;
+    }
+
+    /** Begins. To be called once. */
+    public void start() {
+        topic.listen(new StateTopic.Listener() {
+            @Override
+            public void changed(StateView view, List<StateRecord> records) {
+                if (records.isEmpty()) {
+                    RecordValue.Heartbeat last = view.heartbeats().get(self.nodeId());
+                    queue.post(() -> begin(last == null ? 0 : last.beat()));
+                }
+                for (StateRecord record : records) {
+                    if (record.key() instanceof RecordKey.Heartbeat key
+                            && key.nodeId() == self.nodeId()
+                            && record.value() instanceof RecordValue.Heartbeat read) {
+                        queue.post(() -> arrived(record, read.beat()));
+                    }
+                }
+            }
+
+            @Override
+            public void health(Health health) {
+                // Written whatever the health: others judge this daemon by it.
+            }
+        });
+    }
+
+    /** Counts on from the last run: the clock may have been set back since. */
+    private void begin(long last) {
+        beat = Math.max(last, nowMs.getAsLong());
+        check();
+    }
+
+    /**
+     * A heartbeat of this node that is not ours is another daemon's: whoever began first is fenced by its next write. Or somebody
+     * forged it, and ours have to count on from there to be seen.
+     */
+    private void arrived(StateRecord record, long read) {
+        beat = Math.max(beat, read);
+        boolean own = unread.contains(read);
+        unread.headSet(read, true).clear();
+        if (!own && !asking) {
+            LOG.info("another daemon writes heartbeats of node {}", self.nodeId());
+            asking = true;
+            unread.add(read);
+            queue.then(ofStates.write(List.of(record)), (done, problem) -> asking = false);
+        }
+    }
+
+    private void check() {
+        boolean now = isLinked(bridge.hello());
+        long time = nowMs.getAsLong();
+        // Also when the wall clock was set back.
+        boolean due = lastMs == Long.MIN_VALUE || time - lastMs >= INTERVAL.toMillis() || time < lastMs;
+        // One write at a time: a state topic that cannot be written must not gather a backlog of old heartbeats.
+        if (!writing && (due || now != linked)) {
+            write(now, time);
+        }
+        queue.schedule(this::check, CHECK_EVERY);
+    }
+
+    /** The future is complete while there is a connection. */
+    private static boolean isLinked(CompletableFuture<Response.Hello> answer) {
+        Response.Hello hello = answer.isDone() && !answer.isCompletedExceptionally() ? answer.join() : null;
+        return hello != null && hello.adapter() != null && hello.fenceInstalled();
+    }
+
+    private void write(boolean nowLinked, long time) {
+        if (nowLinked != linked) {
+            LOG.info("storage bridge of node {} is {}", self.nodeId(), nowLinked ? "linked" : "not linked");
+        }
+        linked = nowLinked;
+        lastMs = time;
+        beat = Math.max(beat + 1, time);
+        writing = true;
+        unread.add(beat);
+        long written = beat;
+        StateRecord record = new StateRecord(
+                new RecordKey.Heartbeat(self.nodeId()),
+                new RecordValue.Heartbeat(written, self.host(), self.version(), nowLinked, time));
+        queue.then(writer.write(List.of(record)), (done, problem) -> {
+            writing = false;
+            if (problem != null) {
+                LOG.warn("heartbeat {} was not written: {}", written, problem.getMessage());
+            }
+        });
+    }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.heartbeat;
+
+/**
+ * Health of the daemon beside a node. Immutable.
+ *
+ * @param silentMs since its last heartbeat arrived here; -1 if none ever did
+ */
+public record NodeHealth(Kind kind, long silentMs) {
+
+    public enum Kind {
+        /** Alive, bridge linked. */
+        LIVE,
+        /** Alive, but its bridge is not linked. */
+        NOT_LINKED,
+        /** No heartbeat for too long, or never one. */
+        SILENT,
+        /** Not watched for long enough to tell. */
+        UNKNOWN
+    }
+
+    public boolean live() {
+        return kind == Kind.LIVE;
+    }
+
+    /** Returns what is wrong, for operators. */
+    public String text() {
+        return switch (kind) {
+            case LIVE -> "alive";
+            case NOT_LINKED -> "its storage bridge is not linked";
+            case SILENT ->
+                silentMs < 0
+                        ? "no daemon beside it was ever seen"
+                        : "its daemon has been silent for " + silentMs / 1000 + " s";
+            case UNKNOWN -> "its daemon was not heard of yet";
+        };
+    }
+}

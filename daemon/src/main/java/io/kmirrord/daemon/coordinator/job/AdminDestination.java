@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.job;
+
+import io.kmirrord.daemon.controller.DrainReport;
+import io.kmirrord.daemon.controller.ProducerIdDrain;
+import io.kmirrord.protocol.Endpoint;
+import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.Topics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.clients.admin.ReplicaInfo;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
+
+/**
+ * The destination by Kafka's Admin client and the drain, which belong to the caller. Thread-safe; futures complete on a thread of
+ * theirs.
+ */
+public record AdminDestination(Admin admin, ProducerIdDrain drain) implements DestinationAccess {
+    /** A partition without a leader is not waited for any longer. */
+    private static final int OFFSETS_MS = 10_000;
+
+    @Override
+    public CompletableFuture<Nodes> nodes() {
+        CompletableFuture<Collection<Node>> brokers =
+                Answers.future(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                        .nodes());
+        return brokers.thenCombine(
+                voters(),
+                (nodes, voters) -> new Nodes(
+                        nodes.stream()
+                                .collect(Collectors.toMap(Node::id, node -> new Endpoint(node.host(), node.port()))),
+                        voters,
+                        Map.of()));
+    }
+
+    private CompletableFuture<Set<Integer>> voters() {
+        return Answers.future(admin.describeMetadataQuorum().quorumInfo())
+                .thenApply(info -> info.voters().stream()
+                        .map(QuorumInfo.ReplicaState::replicaId)
+                        .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public CompletableFuture<DrainReport> drainProducerIds(Nodes nodes, long least, Duration within) {
+        return drain.drain(nodes.addresses(), least, within);
+    }
+
+    @Override
+    public CompletableFuture<Described> describe(Set<String> names) {
+        if (names.isEmpty()) {
+            return CompletableFuture.completedFuture(new Described(Map.of(), Map.of()));
+        }
+        return Topics.describeEach(admin, names, new DescribeTopicsOptions()).thenApply(answer -> {
+            Map<String, Topic> topics = new HashMap<>();
+            answer.found().forEach((name, reported) -> topics.put(name, topic(reported)));
+            Map<String, String> unreadable = new HashMap<>();
+            answer.failed().forEach((name, problem) -> unreadable.put(name, Problems.text(problem)));
+            return new Described(topics, unreadable);
+        });
+    }
+
+    private static Topic topic(TopicDescription reported) {
+        List<Partition> partitions =
+                reported.partitions().stream().map(AdminDestination::partition).toList();
+        return new Topic(reported.name(), Topics.id(reported.topicId()), partitions);
+    }
+
+    private static Partition partition(TopicPartitionInfo reported) {
+        Node leader = reported.leader();
+        return new Partition(
+                reported.partition(),
+                leader == null ? -1 : leader.id(),
+                reported.replicas().stream().map(Node::id).toList(),
+                reported.isr().stream().map(Node::id).toList());
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, Long>> ends(Set<TopicPartition> partitions) {
+        return offsets(partitions, OffsetSpec.latest()).thenApply(found -> {
+            Map<TopicPartition, Long> ends = new HashMap<>();
+            found.forEach((partition, answer) -> ends.put(partition, answer.offset()));
+            return ends;
+        });
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, LogFigures>> figures(Map<TopicPartition, Integer> leaders) {
+        CompletableFuture<Map<Integer, Map<String, LogDirDescription>>> dirs = Answers.future(
+                        admin.describeLogDirs(Set.copyOf(leaders.values())).allDescriptions())
+                // Only shown to operators.
+                .exceptionally(problem -> Map.of());
+        CompletableFuture<Map<TopicPartition, ListOffsetsResultInfo>> newest =
+                offsets(leaders.keySet(), OffsetSpec.maxTimestamp());
+        CompletableFuture<Map<TopicPartition, ListOffsetsResultInfo>> starts =
+                offsets(leaders.keySet(), OffsetSpec.earliest());
+        return CompletableFuture.allOf(starts, newest, dirs).thenApply(all -> {
+            Map<TopicPartition, LogFigures> figures = new HashMap<>();
+            starts.join().forEach((partition, start) -> {
+                ListOffsetsResultInfo time = newest.join().get(partition);
+                figures.put(
+                        partition,
+                        new LogFigures(
+                                start.offset(),
+                                time == null ? -1 : time.timestamp(),
+                                time == null ? -1 : time.offset(),
+                                size(dirs.join().getOrDefault(leaders.get(partition), Map.of()), partition)));
+            });
+            return figures;
+        });
+    }
+
+    private static long size(Map<String, LogDirDescription> dirs, TopicPartition partition) {
+        return dirs.values().stream()
+                .map(dir -> dir.replicaInfos().get(partition))
+                .filter(replica -> replica != null && !replica.isFuture())
+                .mapToLong(ReplicaInfo::size)
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private CompletableFuture<Map<TopicPartition, ListOffsetsResultInfo>> offsets(
+            Set<TopicPartition> partitions, OffsetSpec spec) {
+        Map<TopicPartition, OffsetSpec> requested = new HashMap<>();
+        partitions.forEach(partition -> requested.put(partition, spec));
+        ListOffsetsResult answers = admin.listOffsets(requested, new ListOffsetsOptions().timeoutMs(OFFSETS_MS));
+        Map<TopicPartition, ListOffsetsResultInfo> found = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(partitions.stream()
+                        .map(partition -> Answers.future(answers.partitionResult(partition))
+                                .handle((answer, problem) -> answer == null ? null : found.put(partition, answer)))
+                        .toArray(CompletableFuture[]::new))
+                .thenApply(all -> found);
+    }
+
+    @Override
+    public CompletableFuture<Void> createPartitions(String topic, int total) {
+        return Answers.future(admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(total)))
+                .all());
+    }
+
+    @Override
+    public CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas) {
+        // A new order would take the place of a reassignment that an operator has under way.
+        return Answers.future(
+                        admin.listPartitionReassignments(replicas.keySet()).reassignments())
+                .thenCompose(underWay -> {
+                    Map<TopicPartition, List<Integer>> free = new HashMap<>(replicas);
+                    free.keySet().removeAll(underWay.keySet());
+                    return free.isEmpty() ? CompletableFuture.completedFuture(null) : order(free);
+                });
+    }
+
+    /** A partition whose order is refused, as its topic was just deleted, keeps no other from its election. */
+    private CompletableFuture<Void> order(Map<TopicPartition, List<Integer>> replicas) {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> orders = new HashMap<>();
+        replicas.forEach((partition, order) -> orders.put(partition, Optional.of(new NewPartitionReassignment(order))));
+        Set<TopicPartition> ordered = ConcurrentHashMap.newKeySet();
+        List<CompletableFuture<?>> answers = new ArrayList<>();
+        admin.alterPartitionReassignments(orders)
+                .values()
+                .forEach((partition, answer) ->
+                        answers.add(Answers.future(answer).thenRun(() -> ordered.add(partition))));
+        CompletableFuture<Void> all = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new));
+        return all.handle((done, problem) -> Set.copyOf(ordered))
+                .thenCompose(some -> some.isEmpty() ? all : elect(some).thenCompose(elected -> all));
+    }
+
+    private CompletableFuture<Void> elect(Set<TopicPartition> partitions) {
+        return Answers.future(
+                        admin.electLeaders(ElectionType.PREFERRED, partitions).partitions())
+                .thenAccept(outcomes -> outcomes.forEach((partition, problem) -> {
+                    if (problem.isPresent() && !(problem.get() instanceof ElectionNotNeededException)) {
+                        throw new CompletionException(problem.get());
+                    }
+                }));
+    }
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.job;
+
+import io.kmirrord.daemon.controller.DrainReport;
+import io.kmirrord.protocol.Endpoint;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
+
+/** Requests of coordinators to the destination cluster. Thread-safe; does not block. */
+public interface DestinationAccess {
+
+    /** Asks for the registered nodes, those that are down included. */
+    CompletableFuture<Nodes> nodes();
+
+    /** Asks for topics; one that does not exist is not in the answer. */
+    CompletableFuture<Described> describe(Set<String> names);
+
+    /** As {@link #describe}, without those that cannot be described. */
+    default CompletableFuture<Map<String, Topic>> topics(Set<String> names) {
+        return describe(names).thenApply(Described::topics);
+    }
+
+    /** Asks for the ids of topics; one that does not exist, or cannot be described, is not in the answer. */
+    default CompletableFuture<Map<String, UUID>> topicIds(Set<String> names) {
+        return topics(names).thenApply(found -> {
+            Map<String, UUID> ids = new HashMap<>();
+            found.forEach((name, topic) -> ids.put(name, topic.id()));
+            return ids;
+        });
+    }
+
+    CompletableFuture<Void> createPartitions(String topic, int total);
+
+    /**
+     * Puts the replicas of partitions in another order, whose first is preferred as leader, and asks for its election. No
+     * replica is added or removed; partitions that are being reassigned are skipped.
+     */
+    CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas);
+
+    /**
+     * Takes producer ids from every registered broker until each gives one that is high enough. Idempotent.
+     *
+     * @param nodes as {@link #nodes} returned them: another request for them might go to the broker that hangs
+     * @param least 1 or more
+     * @param within after which brokers that are not there yet are given up
+     */
+    CompletableFuture<DrainReport> drainProducerIds(Nodes nodes, long least, Duration within);
+
+    /** Asks where logs end; a partition that does not answer is not in the answer. */
+    CompletableFuture<Map<TopicPartition, Long>> ends(Set<TopicPartition> partitions);
+
+    /**
+     * Asks for figures of logs; a partition that does not answer is not in the answer.
+     *
+     * @param leaders node by partition
+     */
+    CompletableFuture<Map<TopicPartition, LogFigures>> figures(Map<TopicPartition, Integer> leaders);
+
+    /**
+     * Figures of a log.
+     *
+     * @param newestMs greatest timestamp, -1 if there is none
+     * @param newestAt offset of the record that has it
+     * @param bytes of the leader's replica, -1 unknown
+     */
+    record LogFigures(long start, long newestMs, long newestAt, long bytes) {}
+
+    /**
+     * The nodes.
+     *
+     * @param addresses of the registered brokers, fenced ones included, by id
+     * @param controllers ids of the voters of the metadata quorum
+     * @param unguarded what is wrong with the storage bridges of controllers, by id; none is known to be until they are checked
+     */
+    record Nodes(Map<Integer, Endpoint> addresses, Set<Integer> controllers, Map<Integer, String> unguarded) {
+        public Nodes {
+            addresses = Map.copyOf(addresses);
+            controllers = Set.copyOf(controllers);
+            unguarded = Map.copyOf(unguarded);
+        }
+
+        public Set<Integer> brokers() {
+            return addresses.keySet();
+        }
+
+        /** Returns brokers and controllers, in order. */
+        public Set<Integer> all() {
+            Set<Integer> all = new TreeSet<>(brokers());
+            all.addAll(controllers);
+            return all;
+        }
+    }
+
+    /**
+     * Topics, by name.
+     *
+     * @param unreadable why some cannot be described, such as a missing right
+     */
+    record Described(Map<String, Topic> topics, Map<String, String> unreadable) {
+        public Described {
+            topics = Map.copyOf(topics);
+            unreadable = Map.copyOf(unreadable);
+        }
+    }
+
+    /** A topic. {@code partitions} by number, ascending. */
+    record Topic(String name, UUID id, List<Partition> partitions) {
+        public Topic {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
+    /**
+     * A partition.
+     *
+     * @param leader -1 for none
+     * @param replicas preferred leader first
+     */
+    record Partition(int number, int leader, List<Integer> replicas, List<Integer> inSync) {
+        public Partition {
+            replicas = List.copyOf(replicas);
+            inSync = List.copyOf(inSync);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.job;
+
+import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.MirrorState;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls that the jobs of a mirror have in common. They wait for their answer, and fail as {@link Calls} says. Thread-safe.
+ *
+ * @param heartbeats confined to the queue
+ */
+public record MirrorCalls(CoordinatorParts parts, MirrorState state, SourceCalls source, HeartbeatMonitor heartbeats) {
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorCalls.class);
+
+    public String mirror() {
+        return state.mirror();
+    }
+
+    public long nowMs() {
+        return state.nowMs();
+    }
+
+    /** Reads what is known of the mirror; empty if it is gone. */
+    public Optional<MirrorFacts> facts() {
+        long now = nowMs();
+        return state.readOwn(view -> MirrorFacts.read(view, mirror(), now));
+    }
+
+    /** Writes the outcome of a request; node and time are filled in here. */
+    public void answer(RecordKey.Request key, RecordValue.Outcome outcome) {
+        RecordValue.Outcome own = new RecordValue.Outcome(
+                outcome.done(),
+                DaemonsPrincipal.named(outcome.message(), state.writer()),
+                state.nodeId(),
+                nowMs(),
+                outcome.details());
+        try {
+            state.write(List.of(new StateRecord(new RecordKey.RequestOutcome(mirror(), key.requestId()), own)));
+        } catch (NoAnswerException e) {
+            LOG.error("mirror {}: the outcome of {} is missing: {}", mirror(), key, e.getMessage());
+        }
+    }
+
+    /** Asks for the nodes of the destination, and for what is wrong with the storage bridges of its controllers. */
+    public DestinationAccess.Nodes nodes() {
+        DestinationAccess.Nodes nodes = await(parts.destination()::nodes);
+        Map<Integer, String> unguarded = await(() -> parts.controller().check(nodes.controllers()));
+        return new DestinationAccess.Nodes(nodes.addresses(), nodes.controllers(), unguarded);
+    }
+
+    public NodeCheck check(DestinationAccess.Nodes nodes) {
+        long now = parts.nanos().getAsLong();
+        return await(() -> CompletableFuture.supplyAsync(
+                () -> NodeCheck.of(nodes, node -> heartbeats.of(node, now)), parts.queue()::post));
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.job;
+
+import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+
+/**
+ * Checks that every broker of the destination has a storage bridge and a daemon, and every controller a storage bridge: without that
+ * nothing may be started. A value.
+ */
+public sealed interface NodeCheck {
+    /** Under which the fences are kept in the metadata log; no node may have it. */
+    int RESERVED = Integer.MAX_VALUE;
+
+    record Fine() implements NodeCheck {}
+
+    /** Some nodes were not watched for long enough. */
+    record NotYet() implements NodeCheck {}
+
+    record Missing(Refusal refusal) implements NodeCheck {}
+
+    static NodeCheck of(DestinationAccess.Nodes nodes, IntFunction<NodeHealth> health) {
+        if (nodes.all().contains(RESERVED)) {
+            return new Missing(new Refusal(
+                    Refusal.Code.RESERVED_NODE_ID,
+                    "a node is registered with id " + RESERVED
+                            + ", under which fences are kept; give it another id and unregister this one"));
+        }
+        List<String> missing = new ArrayList<>();
+        boolean unknown = false;
+        for (int broker : new TreeSet<>(nodes.brokers())) {
+            NodeHealth state = health.apply(broker);
+            unknown |= state.kind() == NodeHealth.Kind.UNKNOWN;
+            if (!state.live()) {
+                missing.add("broker " + broker + " (" + state.text() + ")");
+            }
+        }
+        new TreeMap<>(nodes.unguarded()).forEach((node, why) -> missing.add("controller " + node + " (" + why + ")"));
+        if (missing.isEmpty()) {
+            return new Fine();
+        }
+        return unknown
+                ? new NotYet()
+                : new Missing(new Refusal(
+                        Refusal.Code.NODES_WITHOUT_BRIDGE,
+                        missing.size() + " of " + nodes.all().size()
+                                + " registered nodes are not guarded by a linked storage bridge: "
+                                + String.join(", ", missing)
+                                + ". Every broker needs the storage bridge and a daemon, every other controller the storage"
+                                + " bridge; install or start them, or unregister a node that is gone"));
+    }
+}

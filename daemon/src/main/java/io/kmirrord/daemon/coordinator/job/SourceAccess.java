@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.job;
+
+import io.kmirrord.daemon.source.SourceAdmin;
+import io.kmirrord.daemon.source.SourceListing;
+import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.SourcePosition;
+import io.kmirrord.statemachine.view.Hop;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Requests of coordinators to the sources. Thread-safe; does not block. Messages of failures are shown to operators. */
+public interface SourceAccess {
+
+    /** Asks a mirror's source for every topic that its principal may describe. */
+    CompletableFuture<SourceListing> allTopics(String mirror);
+
+    /** A mirror's source, to be asked for what surrounds its records. */
+    CompletableFuture<SourceAdmin> admin(String mirror);
+
+    /** Asks by which mirrors a mirror's source has topics, by topic; those that it has of its own are left out. */
+    CompletableFuture<Map<String, List<Hop>>> upstream(String mirror, Map<String, UUID> topics);
+
+    /** Asks what the source says of a mirror of this partition from here, so what both have in common. */
+    CompletableFuture<SourcePosition> position(PartitionId partition, String topic);
+}

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.job;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.source.SourceAdmin;
+import io.kmirrord.daemon.source.SourceListing;
+import io.kmirrord.daemon.sync.MirrorState;
+import io.kmirrord.daemon.sync.SourceClosedException;
+import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.Hop;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Source of one mirror, for the jobs of its coordinator. Calls wait for their answer, and fail as {@link Calls} says. A source that
+ * kept a job waiting in vain is not asked again for some seconds: the jobs would wait for it one after the other. Thread-safe.
+ */
+public final class SourceCalls {
+    private static final Duration LONG = Duration.ofSeconds(1);
+    private static final Duration AGAIN = Duration.ofSeconds(5);
+
+    private final SourceAccess sources;
+    private final MirrorState state;
+    private volatile @Nullable Silence silence;
+    private long requestedNs = System.nanoTime();
+
+    private record Silence(NoAnswerException problem, long sinceNs) {}
+
+    public SourceCalls(SourceAccess sources, MirrorState state) {
+        this.sources = sources;
+        this.state = state;
+    }
+
+    private <T> T ask(String problem, Supplier<CompletableFuture<T>> question) {
+        long sentNs = System.nanoTime();
+        Silence last = silence;
+        if (last != null && sentNs - last.sinceNs() < AGAIN.toNanos()) {
+            throw new NoAnswerException(
+                    String.valueOf(last.problem().getMessage()), last.problem().reason());
+        }
+        try {
+            return await(problem, question);
+        } catch (NoAnswerException e) {
+            unanswered(e, sentNs);
+            throw e;
+        }
+    }
+
+    private synchronized void unanswered(NoAnswerException problem, long sentNs) {
+        long nowNs = System.nanoTime();
+        boolean old = sentNs - requestedNs < 0 || problem.reason() instanceof SourceClosedException;
+        silence = old || nowNs - sentNs < LONG.toNanos() ? null : new Silence(problem, nowNs);
+    }
+
+    /** An operator requests something, and may have mended the source before: the next question is asked, whatever was answered to others. */
+    public synchronized void requested() {
+        requestedNs = System.nanoTime();
+        silence = null;
+    }
+
+    /** Asks for every topic that the mirror's principal may describe. */
+    public SourceListing allTopics() {
+        return ask("", () -> sources.allTopics(state.mirror()));
+    }
+
+    /**
+     * Asks by which mirrors the source has topics, by topic; those that it has of its own are left out. That takes long where a
+     * partition of its state topic has no leader, which says nothing of other questions.
+     */
+    public Map<String, List<Hop>> upstream(Map<String, UUID> topics) {
+        return await(() -> sources.upstream(state.mirror(), topics));
+    }
+
+    public String clusterId(SourceAdmin admin) {
+        return ask("the source does not answer", admin::clusterId);
+    }
+
+    /** Returns its admin side, whichever cluster that is. */
+    public SourceAdmin anyAdmin() {
+        return await(() -> sources.admin(state.mirror()));
+    }
+
+    /**
+     * Returns its admin side, if it is the cluster that the mirror was made for: a bootstrap address that leads elsewhere, to topics
+     * of the same names, must not change configs or offsets here (N14). Another is forgotten, so that the next question finds the
+     * right one where the address was mended.
+     *
+     * @throws NoAnswerException that names both clusters, where it is another
+     */
+    public SourceAdmin admin() {
+        SourceAdmin admin = anyAdmin();
+        String answered = clusterId(admin);
+        String known = await(() -> state.topic().read(view -> view.mirror(state.mirror())))
+                .map(RecordValue.Mirror::sourceClusterId)
+                .orElse(answered);
+        if (!known.equals(answered)) {
+            admin.forget();
+            throw new NoAnswerException("cluster " + answered + " answered as the source of mirror '" + state.mirror()
+                    + "'; accepted: " + known + ". Correct " + SourceSettings.WHERE);
+        }
+        return admin;
+    }
+}

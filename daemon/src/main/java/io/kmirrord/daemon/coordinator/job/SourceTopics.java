@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.job;
+
+import io.kmirrord.daemon.source.SourceListing;
+import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.daemon.source.SourceView;
+import io.kmirrord.daemon.source.SourceViews;
+import io.kmirrord.protocol.ClusterMetadata;
+import io.kmirrord.statemachine.settings.Names;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The topics of a source that may be mirrored: internal ones are never seen. Immutable.
+ *
+ * @param clusterId null only where the source has none
+ * @param unavailable why a topic that exists cannot be used, by name
+ * @param notAllowed those of them that the source's profile on this host does not allow
+ */
+public record SourceTopics(
+        @Nullable String clusterId,
+        Map<String, SourceTopic> topics,
+        Map<String, String> unavailable,
+        Set<String> notAllowed) {
+
+    SourceTopics {
+        topics = Map.copyOf(topics);
+        unavailable = Map.copyOf(unavailable);
+        notAllowed = Set.copyOf(notAllowed);
+    }
+
+    public static SourceTopics of(SourceListing listing) {
+        ClusterMetadata answer = listing.answer();
+        Set<String> internal = new HashSet<>();
+        for (ClusterMetadata.Topic topic : answer.topics()) {
+            String name = topic.name();
+            if (name != null && (topic.internal() || Names.isInternal(name))) {
+                internal.add(name);
+            }
+        }
+        SourceView view = SourceViews.once(answer);
+        Map<String, SourceTopic> topics = new HashMap<>(view.topics());
+        Map<String, String> unavailable = new HashMap<>();
+        view.unavailable().forEach((topic, why) -> unavailable.put(topic, why.detail()));
+        topics.keySet().removeAll(internal);
+        unavailable.keySet().removeAll(internal);
+        Set<String> notAllowed = new HashSet<>();
+        for (String topic : List.copyOf(topics.keySet())) {
+            String refusal = listing.policy().refusal(topic);
+            if (refusal != null) {
+                topics.remove(topic);
+                unavailable.put(topic, refusal);
+                notAllowed.add(topic);
+            }
+        }
+        return new SourceTopics(answer.clusterId(), topics, unavailable, notAllowed);
+    }
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import io.kmirrord.daemon.coordinator.topics.StartScope;
+
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
+
+import io.kmirrord.daemon.coordinator.job.NameList;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import io.kmirrord.daemon.source.SourceListing;
+import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.acls.AclSync;
+import io.kmirrord.daemon.sync.diff.Part;
+import io.kmirrord.daemon.sync.diff.Reading;
+import io.kmirrord.daemon.sync.diff.TopicComparison;
+import io.kmirrord.daemon.sync.groups.GroupSync;
+import io.kmirrord.statemachine.codec.DiffCodec;
+import io.kmirrord.statemachine.diff.DiffAnswer;
+import io.kmirrord.statemachine.diff.Difference;
+import io.kmirrord.statemachine.diff.Side;
+import io.kmirrord.statemachine.diff.Subject;
+import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves a request to compare a mirror's source with what is here: asks the source for its topics, then both sides for each
+ * subject at the same time, and tells what came of it before the request expires. Changes nothing. Blocks.
+ */
+public record DiffJob(
+        MirrorCalls calls, GroupSync groups, AclSync acls, RecordKey.Request key, RecordValue.DiffRequest request) {
+    private static final Logger LOG = LoggerFactory.getLogger(DiffJob.class);
+    /** Left of the request's time, to tell what came of it. */
+    private static final Duration MARGIN = Duration.ofSeconds(1);
+    /** Of one reading. */
+    private static final Duration AT_MOST = Duration.ofSeconds(20);
+    /** Readings one after the other: topics of the source, groups there, groups here. */
+    private static final int IN_A_ROW = 3;
+
+    private static final DiffCodec CODEC = new DiffCodec();
+
+    public void run() {
+        long now = calls.nowMs();
+        long leftMs = request.expiresMs() - now - MARGIN.toMillis();
+        if (leftMs <= 0) {
+            LOG.warn("mirror {}: {} has expired and is not answered", calls.mirror(), key);
+            return;
+        }
+        Duration limit = Duration.ofMillis(Math.min(AT_MOST.toMillis(), Math.max(1, leftMs / IN_A_ROW)));
+        DiffFacts facts = calls.state()
+                .read(view -> DiffFacts.read(view, calls.mirror(), now))
+                .orElse(null);
+        calls.answer(
+                key,
+                facts == null
+                        ? DiffOutcome.refused(
+                                "NO_MIRROR", "mirror '" + calls.mirror() + "' does not exist any more")
+                        : compare(facts, limit));
+    }
+
+    private RecordValue.Outcome compare(DiffFacts facts, Duration limit) {
+        Reading<SourceListing> read = Reading.of(calls.source()::allTopics, limit);
+        if (read.value() == null) {
+            return DiffOutcome.noSource(read.problem(), limit);
+        }
+        String known = facts.mirror().definition().sourceClusterId();
+        SourceTopics topics = SourceTopics.of(read.value());
+        if (known != null && !known.equals(topics.clusterId())) {
+            return DiffOutcome.refused(
+                    "OTHER_CLUSTER",
+                    "the source answers as cluster " + topics.clusterId() + ", not " + known + "; correct "
+                            + SourceSettings.WHERE);
+        }
+        StartScope scope;
+        TopicPatterns patterns;
+        try {
+            scope = StartScope.of(facts.mirror().definition());
+            patterns = TopicPatterns.parse(request.topics());
+        } catch (IllegalArgumentException e) {
+            return DiffOutcome.refused("BAD_PATTERN", String.valueOf(e.getMessage()));
+        }
+        Set<String> names = new TreeSet<>(facts.mirror().own().keySet());
+        scope.topics(topics).forEach(topic -> names.add(topic.name()));
+        List<String> unmatched = patterns.unmatchedBy(names);
+        if (!unmatched.isEmpty()) {
+            return DiffOutcome.refused(
+                    "NO_TOPIC",
+                    "nothing of the mirror matches " + String.join(", ", unmatched) + "; its topics are: "
+                            + NameList.of(names));
+        }
+        names.removeIf(name -> !patterns.isEmpty() && !patterns.matches(name));
+        return read(new DiffReads(
+                calls,
+                facts,
+                sizes(topics, names),
+                topics.unavailable(),
+                names::contains,
+                groups.status().lastMs(),
+                acls::read,
+                limit));
+    }
+
+    private static Map<String, TopicComparison.Topic> sizes(SourceTopics topics, Set<String> names) {
+        Map<String, TopicComparison.Topic> sizes = new HashMap<>();
+        names.forEach(name -> Optional.ofNullable(topics.topics().get(name))
+                .ifPresent(topic -> sizes.put(
+                        name,
+                        new TopicComparison.Topic(topic.id(), topic.partitions().size()))));
+        return sizes;
+    }
+
+    private RecordValue.Outcome read(DiffReads reads) {
+        List<Subject> subjects = new ArrayList<>();
+        List<Unread> unread = new ArrayList<>();
+        for (String name : request.subjects()) {
+            Subject.of(name)
+                    .ifPresentOrElse(
+                            subjects::add,
+                            () -> unread.add(new Unread(
+                                    name,
+                                    Side.DESTINATION,
+                                    "the daemon's release does not know this subject",
+                                    "upgrade the daemons, or leave it out with --only")));
+        }
+        List<Difference> differences = new ArrayList<>();
+        for (Part part : reads.compare(subjects)) {
+            differences.addAll(part.differences());
+            unread.addAll(part.unread());
+        }
+        unread.replaceAll(one -> new Unread(
+                one.subject(),
+                one.side(),
+                one.text(),
+                DaemonsPrincipal.named(one.remedy(), calls.parts().writer())));
+        DiffAnswer found = new DiffAnswer(subjects, differences, unread, Map.of());
+        return DiffOutcome.done(found, CODEC.encode(found));
+    }
+}

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.source.SourceAdmin;
+import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
+import io.kmirrord.daemon.sync.acls.AclRound;
+import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.sync.configs.ConfigRefusal;
+import io.kmirrord.daemon.sync.configs.ConfigSituation;
+import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.sync.diff.AclComparison;
+import io.kmirrord.daemon.sync.diff.ConfigComparison;
+import io.kmirrord.daemon.sync.diff.GroupReading;
+import io.kmirrord.daemon.sync.diff.Part;
+import io.kmirrord.daemon.sync.diff.QuotaComparison;
+import io.kmirrord.daemon.sync.diff.Reading;
+import io.kmirrord.daemon.sync.diff.TopicComparison;
+import io.kmirrord.daemon.sync.diff.UnreadTexts;
+import io.kmirrord.daemon.sync.diff.UserComparison;
+import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.diff.Difference;
+import io.kmirrord.statemachine.diff.Side;
+import io.kmirrord.statemachine.diff.Subject;
+import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads both sides of each subject and compares them. Nothing of it waits longer than its limit, and no subject waits for another.
+ * Reads only. Immutable; blocks.
+ *
+ * @param source topics of the source that the mirror means, and those that it has
+ * @param unavailable why topics of the source cannot be used, by name
+ * @param meant whether a topic is requested
+ * @param roundMs when the last round of the sync of groups ended, wall clock; -1: none
+ * @param acls decides what a sync of ACLs would do
+ * @param limit of one reading
+ */
+record DiffReads(
+        MirrorCalls calls,
+        DiffFacts facts,
+        Map<String, TopicComparison.Topic> source,
+        Map<String, String> unavailable,
+        Predicate<String> meant,
+        long roundMs,
+        Supplier<AclRound> acls,
+        Duration limit) {
+    /** Rounds may take their time, too. */
+    private static final int ROUNDS = 3;
+
+    /** Compares all of some subjects, at the same time; the parts are in their order. */
+    List<Part> compare(List<Subject> subjects) {
+        return Calls.all(
+                "kmirrord-diff",
+                subjects.stream()
+                        .<Supplier<Part>>map(subject -> () -> compare(subject))
+                        .toList());
+    }
+
+    private Part compare(Subject subject) {
+        MirrorSettings settings = facts.settings();
+        try {
+            return switch (subject) {
+                case TOPICS -> topics();
+                case CONFIGS -> settings == null ? unusable(subject, "") : configs(settings);
+                case GROUPS -> settings == null ? unusable(subject, "") : groups(settings);
+                case ACLS -> settings == null ? unusable(subject, "") : acls(settings);
+                case QUOTAS -> accounts(subject, ClusterAccounts::quotas, QuotaComparison::of);
+                case USERS -> accounts(subject, ClusterAccounts::users, UserComparison::of);
+            };
+        } catch (RuntimeException e) {
+            return Part.unread(List.of(UnreadTexts.of(subject, Side.DESTINATION, e)));
+        }
+    }
+
+    private Part unusable(Subject subject, String why) {
+        return Part.unread(List.of(new Unread(
+                subject,
+                Side.DESTINATION,
+                "the settings of the mirror cannot be used" + why,
+                "mirrorctl config " + facts.mirror().mirror() + " shows them; correct them with --set")));
+    }
+
+    private <T> Reading<T> there(Function<SourceAdmin, T> question) {
+        return Reading.of(() -> question.apply(calls.source().admin()), limit);
+    }
+
+    private Part topics() {
+        Set<String> names = new TreeSet<>(source.keySet());
+        names.addAll(facts.mirrored(meant));
+        return Reading.of(() -> await(() -> calls.parts().destination().topics(names)), limit)
+                .compared(Subject.TOPICS, Side.DESTINATION, this::topics);
+    }
+
+    private Part topics(Map<String, DestinationAccess.Topic> found) {
+        Map<String, TopicComparison.Topic> here = new HashMap<>();
+        found.forEach((name, topic) -> here.put(
+                name, new TopicComparison.Topic(topic.id(), topic.partitions().size())));
+        Map<String, Desired> desiredStates = new HashMap<>();
+        facts.mirror().own().forEach((name, desired) -> {
+            if (meant.test(name)) {
+                desiredStates.put(name, desired.state());
+            }
+        });
+        return Part.of(new TopicComparison(
+                        source, unavailable, here, desiredStates, facts.mirror().elsewhere())
+                .differences());
+    }
+
+    private Part configs(MirrorSettings settings) {
+        Set<String> names = facts.mirrored(meant);
+        names.retainAll(source.keySet());
+        return Reading.compare(
+                Subject.CONFIGS,
+                there(source -> await(() -> source.configs().read(names))),
+                Reading.of(() -> await(() -> calls.parts().configs().read(names)), limit),
+                (there, here) -> configs(settings, names, there, here));
+    }
+
+    private Part configs(
+            MirrorSettings settings,
+            Set<String> names,
+            Map<String, ConfigAnswer> there,
+            Map<String, ConfigAnswer> here) {
+        List<Difference> differences = new ArrayList<>();
+        List<ConfigSituation> compared = new ArrayList<>();
+        Set<String> followed = facts.followed();
+        for (String name : names) {
+            TopicConfigs theirs = configs(there, name);
+            TopicConfigs ours = configs(here, name);
+            if (theirs != null && ours != null) {
+                ConfigSituation now = new ConfigSituation(
+                        name,
+                        theirs,
+                        ours,
+                        settings.configs(),
+                        settings.supportUncleanElection(),
+                        facts.memory(name),
+                        false,
+                        Map.of(),
+                        calls.nowMs());
+                compared.add(now);
+                differences.addAll(ConfigComparison.of(now, followed.contains(name), facts.configNotes()));
+            }
+        }
+        differences.addAll(ConfigComparison.inherited(compared));
+        List<Unread> unread = new ArrayList<>(denied(Side.SOURCE, there));
+        unread.addAll(denied(Side.DESTINATION, here));
+        return new Part(differences, unread);
+    }
+
+    private static @Nullable TopicConfigs configs(Map<String, ConfigAnswer> answers, String name) {
+        ConfigAnswer answer = answers.get(name);
+        return answer == null ? null : answer.configs();
+    }
+
+    /** A topic that is not there is reported as a topic. */
+    private static List<Unread> denied(Side side, Map<String, ConfigAnswer> answers) {
+        Set<String> names = new TreeSet<>();
+        Set<String> reasons = new TreeSet<>();
+        answers.forEach((name, answer) -> {
+            ConfigRefusal refusal = answer.refusal();
+            if (refusal != null && refusal.kind() != ConfigRefusal.Kind.MISSING) {
+                names.add(name);
+                reasons.add(refusal.text());
+            }
+        });
+        return names.isEmpty()
+                ? List.of()
+                : List.of(UnreadTexts.denied(
+                        Subject.CONFIGS,
+                        side,
+                        names,
+                        reasons.stream().findFirst().orElseThrow()));
+    }
+
+    private Part groups(MirrorSettings settings) {
+        GroupScope scope;
+        try {
+            scope = new GroupScope(settings.groups());
+        } catch (IllegalArgumentException e) {
+            return unusable(Subject.GROUPS, ": " + e.getMessage());
+        }
+        Map<TopicPartition, StateName> states = new TreeMap<>(PartitionMaps.BY_NAME);
+        Set<String> names = facts.mirrored(meant);
+        facts.states().forEach((partition, state) -> {
+            if (names.contains(partition.topic())) {
+                states.put(partition, state);
+            }
+        });
+        long intervalMs = settings.groups().intervalMs();
+        boolean syncing = roundMs >= calls.nowMs() - ROUNDS * intervalMs;
+        // One after the other: what is read here is no older than what it is compared with.
+        Reading<GroupReading> theirs = there(source -> GroupReading.of(source.groups(), scope));
+        Reading<GroupReading> ours =
+                Reading.of(() -> GroupReading.of(calls.parts().groups(), scope), limit);
+        return Reading.compare(
+                Subject.GROUPS,
+                theirs,
+                ours,
+                (there, here) -> GroupReading.compare(there, here, states, facts.groupNotes(), syncing, intervalMs));
+    }
+
+    private Part acls(MirrorSettings settings) {
+        return Reading.of(acls, limit)
+                .compared(
+                        Subject.ACLS,
+                        Side.SOURCE,
+                        round -> AclComparison.of(round, settings.acls().enabled()));
+    }
+
+    private <T> Part accounts(
+            Subject subject,
+            Function<ClusterAccounts, CompletableFuture<T>> question,
+            BiFunction<T, T, List<Difference>> comparison) {
+        return Reading.compare(
+                subject,
+                there(source -> await(() -> question.apply(source.accounts()))),
+                Reading.of(() -> await(() -> question.apply(calls.parts().accounts())), limit),
+                (there, here) -> Part.of(comparison.apply(there, here)));
+    }
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds requests and outcomes that nobody needs any more: whoever asked clears them away, unless it died. Confined to one
+ * thread; time is an argument.
+ */
+public final class OldRequests {
+    /** More than clocks of hosts usually differ by, and long enough for whoever looks for the reason of a failure. */
+    static final long KEEP_NS = 120_000_000_000L;
+
+    private record Seen(long expiresMs, long atNs) {}
+
+    private final Map<RecordKey.Request, Seen> requests = new HashMap<>();
+    private final Set<RecordKey.RequestOutcome> outcomes = new HashSet<>();
+
+    /** Returns whether a record matters here. Pure. */
+    public static boolean follows(StateRecord record) {
+        return record.key() instanceof RecordKey.Request || record.key() instanceof RecordKey.RequestOutcome;
+    }
+
+    /** Takes a record, in the order in which they were read. */
+    public void take(StateRecord record, long nowNs) {
+        if (record.key() instanceof RecordKey.Request key) {
+            if (record.value() instanceof RecordValue.Request request) {
+                requests.putIfAbsent(key, new Seen(request.expiresMs(), nowNs));
+            } else {
+                requests.remove(key);
+            }
+        } else if (record.key() instanceof RecordKey.RequestOutcome key) {
+            if (record.value() == null) {
+                outcomes.remove(key);
+            } else {
+                outcomes.add(key);
+            }
+        }
+    }
+
+    /**
+     * Returns tombstones of requests that expired long ago and of outcomes without a request.
+     *
+     * @param mirrors those to look at
+     * @param nowMs wall clock
+     */
+    public List<StateRecord> tombstones(Predicate<String> mirrors, long nowNs, long nowMs) {
+        List<StateRecord> tombstones = new ArrayList<>();
+        requests.forEach((key, seen) -> {
+            if (mirrors.test(key.mirror()) && nowNs - seen.atNs() >= KEEP_NS && seen.expiresMs() <= nowMs) {
+                tombstones.add(new StateRecord(key, null));
+            }
+        });
+        outcomes.forEach(key -> {
+            if (mirrors.test(key.mirror())
+                    && !requests.containsKey(new RecordKey.Request(key.mirror(), key.requestId()))) {
+                tombstones.add(new StateRecord(key, null));
+            }
+        });
+        return tombstones;
+    }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import io.kmirrord.daemon.coordinator.job.NameList;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
+
+import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.Rounds;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+
+/**
+ * Answers a request to sync at once: a look for what is new at the source, then one round of each sync, so that new topics are
+ * part of them as soon as they are there. Each of both has its own thread; blocks.
+ */
+public final class SyncNowJob {
+    private final MirrorCalls calls;
+    private final RecordKey.Request key;
+    private final Map<String, String> details = new ConcurrentSkipListMap<>();
+    private final Queue<String> problems = new ConcurrentLinkedQueue<>();
+
+    public SyncNowJob(MirrorCalls calls, RecordKey.Request key) {
+        this.calls = calls;
+        this.key = key;
+    }
+
+    public void discover(DiscoveryJob discovery) {
+        try {
+            DiscoveryJob.Found found = discovery.discover();
+            put("started", found.started());
+            put("grown", found.grown());
+            put("stopped", found.stopped());
+            details.put(SyncReports.TOPICS, Integer.toString(found.skipped().size()));
+        } catch (NoAnswerException e) {
+            problems.add(SyncReports.TOPICS + ": " + e.getMessage());
+        }
+    }
+
+    /** Makes a round of each sync, all at the same time, and answers; after {@link #discover}. */
+    public void sync(Map<String, Rounds> syncs) {
+        List<Supplier<Boolean>> rounds = new ArrayList<>();
+        syncs.forEach((subject, sync) -> rounds.add(() -> round(subject, sync)));
+        Calls.all("kmirrord-sync-now", rounds);
+        String message = problems.isEmpty()
+                ? "everything was checked"
+                : "not synced: " + String.join("; ", problems.stream().sorted().toList());
+        calls.answer(key, new RecordValue.Outcome(problems.isEmpty(), message, -1, 0, details));
+    }
+
+    /** Returns whether the round was made. */
+    private boolean round(String subject, Rounds sync) {
+        try {
+            details.put(subject, Integer.toString(sync.now().size()));
+            return true;
+        } catch (NoAnswerException e) {
+            problems.add(subject + ": " + e.getMessage());
+            return false;
+        }
+    }
+
+    private void put(String name, List<String> topics) {
+        if (!topics.isEmpty()) {
+            details.put(name, NameList.of(topics));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+
+import io.kmirrord.daemon.coordinator.job.NameList;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.source.SourceAdmin;
+import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.statemachine.view.RecordValue.StartRequest;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.TopicPartition;
+
+/** Finds the first offsets of topics that are not copied from their beginning. */
+final class ChosenStarts {
+    private ChosenStarts() {}
+
+    /**
+     * Asks the source; blocks. A transaction that is open now is copied whole; of one that was open at a time in the past, the
+     * records from before that time are missing.
+     *
+     * @param fromMs as in {@link StartRequest}
+     * @return by topic and partition
+     * @throws RefusedException naming every topic that has to be copied whole, or does not say where to begin: discovery would
+     *     copy the history of one that is left out
+     */
+    static Map<String, Map<Integer, Long>> read(MirrorCalls calls, Collection<SourceTopic> topics, long fromMs) {
+        if (fromMs == StartRequest.EARLIEST || topics.isEmpty()) {
+            return Map.of();
+        }
+        Set<String> names = new HashSet<>();
+        Set<TopicPartition> partitions = new HashSet<>();
+        for (SourceTopic topic : topics) {
+            names.add(topic.name());
+            topic.partitions().keySet().forEach(number -> partitions.add(new TopicPartition(topic.name(), number)));
+        }
+        SourceAdmin source = calls.source().admin();
+        requireNotCompacted(await(() -> source.configs().read(names)));
+        LogStarts ends = known(await(() -> source.groups().stableEnds(partitions)));
+        LogStarts since = fromMs == StartRequest.LATEST
+                ? ends
+                : known(await(() -> source.groups().logStarts(partitions, fromMs)));
+        Map<String, Map<Integer, Long>> starts = new HashMap<>();
+        ends.starts().forEach((partition, end) -> {
+            long first = since.starts().getOrDefault(partition, -1L);
+            starts.computeIfAbsent(partition.topic(), name -> new HashMap<>())
+                    .put(partition.partition(), first < 0 ? end : Math.min(first, end));
+        });
+        return starts;
+    }
+
+    private static void requireNotCompacted(Map<String, ConfigAnswer> configs) {
+        List<String> compacted = new ArrayList<>();
+        new TreeMap<>(configs).forEach((topic, answer) -> {
+            TopicConfigs known = answer.configs();
+            if (known != null && known.isCompacted()) {
+                compacted.add(topic);
+            }
+        });
+        if (!compacted.isEmpty()) {
+            throw new RefusedException(
+                    Refusal.Code.COPIED_WHOLE,
+                    NameList.of(compacted)
+                            + ": compacted topics are copied whole, as an old record may be the only one of"
+                            + " its key; start them without --from, and give --exclude for them here");
+        }
+    }
+
+    private static LogStarts known(LogStarts answer) {
+        answer.failed().forEach((partition, why) -> {
+            throw new RefusedException(
+                    Refusal.Code.SOURCE_UNREACHABLE,
+                    "the source does not say where to begin in " + partition + ": " + why + "; start again then");
+        });
+        return answer;
+    }
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Claims topics for a mirror before they are created, so that of two mirrors that find the same topic at the same moment at
+ * most one gets it. Their records lie in different partitions of the state topic, so nothing orders them: each writes its
+ * desired state, then reads all of the state topic to its end, and asks for creation only where no other mirror claims the topic. Of two
+ * claims the one that is written later is read beside the other by its own mirror, which withdraws it. Where both are, both
+ * do, and look again after waits of different lengths. A claim counts as won for good once its configs are recorded, before the
+ * topic is created; a successor creates what is missing then. Confined to one thread; blocks.
+ */
+public final class Claims {
+    private final MirrorCalls calls;
+    private final Runnable written;
+    private final CreationRetries retries = new CreationRetries();
+
+    /** @param written runs after each write of topics */
+    public Claims(MirrorCalls calls, Runnable written) {
+        this.calls = calls;
+        this.written = written;
+    }
+
+    /**
+     * Result of a write.
+     *
+     * @param lost topics that another mirror has, with the reports about them
+     * @param created topics
+     * @param failed why others could not be created
+     */
+    record Result(Map<String, Refusal> lost, Set<String> created, Map<String, String> failed) {}
+
+    CreationRetries retries() {
+        return retries;
+    }
+
+    /**
+     * Claims in the state topic.
+     *
+     * @param lost topics that another mirror has, with the reports about them
+     * @param withdrawn desired states that are removed, so that the topics can be found again; none of a topic that is stopped by now
+     */
+    record Check(Map<String, Refusal> lost, List<RecordKey.MirrorTopic> withdrawn) {}
+
+    /** Reads a view, on its thread. */
+    static Check check(StateView view, String mirror, Map<String, CreateTopic> requests) {
+        Map<String, String> elsewhere = MirrorFacts.elsewhere(view, mirror);
+        Map<String, Refusal> lost = new TreeMap<>();
+        List<RecordKey.MirrorTopic> withdrawn = new ArrayList<>();
+        requests.forEach((topic, request) -> {
+            String why = elsewhere.get(topic);
+            boolean won = view.get(new RecordKey.ConfigSync(
+                            mirror, topic, request.fence().generation()))
+                    .isPresent();
+            if (why == null || won) {
+                return;
+            }
+            lost.put(topic, alsoClaimed(topic, why));
+            if (view.desired(mirror, topic)
+                    .filter(desired -> desired.state() == Desired.MIRRORING)
+                    .isPresent()) {
+                view.desiredKeys(mirror, topic).stream()
+                        .filter(key -> key.generation() == request.fence().generation())
+                        .forEach(withdrawn::add);
+            }
+        });
+        return new Check(lost, withdrawn);
+    }
+
+    private static Refusal alsoClaimed(String topic, String why) {
+        return new Refusal(
+                Refusal.Code.ALSO_CLAIMED,
+                "topic '" + topic + "' was claimed by two mirrors at the same moment, and is not taken here for now: "
+                        + why);
+    }
+
+    /**
+     * Writes records, claims their topics, and creates those that were won. Where it fails, what was claimed is claimed again by the
+     * job that runs next.
+     */
+    Result write(List<StateRecord> records, Map<String, CreateTopic> requests) {
+        calls.state().write(records);
+        if (requests.isEmpty()) {
+            written.run();
+            return new Result(Map.of(), Set.of(), Map.of());
+        }
+        Check check = calls.state().read(view -> check(view, calls.mirror(), requests));
+        Map<String, CreateTopic> won = new TreeMap<>(requests);
+        won.keySet().removeAll(check.lost().keySet());
+        List<StateRecord> all = new ArrayList<>();
+        check.withdrawn().forEach(key -> all.add(new StateRecord(key, null)));
+        won.values().forEach(request -> all.add(TopicWrites.taken(request, calls.nowMs())));
+        calls.state().write(all);
+        written.run();
+        Map<String, String> failed = TopicCreation.create(calls.parts().controller(), won.values());
+        Set<String> created = new TreeSet<>(won.keySet());
+        created.removeAll(failed.keySet());
+        created.forEach(retries::created);
+        failed.forEach((topic, why) -> retries.failed(topic, why, calls.nowMs()));
+        return new Result(check.lost(), created, failed);
+    }
+}

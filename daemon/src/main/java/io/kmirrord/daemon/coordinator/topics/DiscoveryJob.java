@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.ReportWriter;
+import io.kmirrord.protocol.Backoff;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Looks for what came and went at the source and what went at the destination, and reports what it leaves alone. Confined to
+ * one thread; blocks. One instance per lease.
+ */
+public final class DiscoveryJob {
+    /** What could not be done is tried again after that, then after waits that double up to the interval. */
+    private static final Duration SOONEST = Duration.ofSeconds(1);
+
+
+    private final MirrorCalls calls;
+    private final Claims claims;
+    private final DiscoveryNotes notes;
+    private final ReportWriter reports;
+    private final Duration interval;
+    private final Backoff backoff;
+    private int incomplete;
+
+    /**
+     * Result of one discovery. Immutable.
+     *
+     * @param started topics that are new
+     * @param grown topics that have more partitions now
+     * @param stopped topics that were deleted at the source
+     * @param skipped topics that were skipped, with reasons
+     */
+    public record Found(List<String> started, List<String> grown, List<String> stopped, List<Skipped> skipped) {
+        static final Found NOTHING = new Found(List.of(), List.of(), List.of(), List.of());
+    }
+
+    public DiscoveryJob(MirrorCalls calls, Claims claims) {
+        this.calls = calls;
+        this.claims = claims;
+        this.notes = new DiscoveryNotes(calls.mirror());
+        this.reports = new ReportWriter(calls.state(), SyncReports.TOPICS);
+        this.interval = calls.parts().timing().discovery();
+        this.backoff = backoff(interval);
+    }
+
+    /** Waits after failures of what is done at an interval. */
+    public static Backoff backoff(Duration interval) {
+        return new Backoff(interval.compareTo(SOONEST) < 0 ? interval : SOONEST, interval);
+    }
+
+    /** Looks; returns the time until the next look, which is soon while something is left that may be possible soon. */
+    public Duration run() {
+        discover();
+        return next();
+    }
+
+    /** Returns how long after the last look the next one begins. */
+    public Duration next() {
+        return incomplete == 0 ? interval : backoff.delay(incomplete, ThreadLocalRandom.current());
+    }
+
+    /** Looks, and carries out what it finds. */
+    public Found discover() {
+        notes.begin();
+        MirrorFacts facts = calls.facts()
+                .orElseThrow(() -> new NoAnswerException("mirror '" + calls.mirror() + "' does not exist"));
+        Found found = Found.NOTHING;
+        if (!noneDesired(facts)) {
+            try {
+                found = follow(facts);
+            } catch (RefusedException e) {
+                notes.whole(e.refusal());
+            }
+        }
+        claims.retries().problems().forEach((topic, why) -> {
+            if (facts.own().containsKey(topic)) {
+                notes.topic(topic, new Refusal(Refusal.Code.NOT_CREATED, why));
+            }
+        });
+        incomplete = notes.passing() ? incomplete + 1 : 0;
+        List<Skipped> skipped = notes.end();
+        reports.skipped(facts.reports(), skipped);
+        return new Found(found.started(), found.grown(), found.stopped(), skipped);
+    }
+
+    private static boolean noneDesired(MirrorFacts facts) {
+        return !DiscoveryPlan.awaitsFirst(facts)
+                && facts.own().values().stream().allMatch(own -> own.desired().state() == Desired.STOPPED);
+    }
+
+    private Found follow(MirrorFacts facts) {
+        SourceTopics source = askSource(facts);
+        StartScope scope;
+        MirrorSettings settings;
+        try {
+            scope = StartScope.followed(facts.definition());
+            settings = MirrorSettings.parse(facts.definition().config());
+        } catch (IllegalArgumentException e) {
+            throw new RefusedException(Refusal.Code.BAD_PATTERN, String.valueOf(e.getMessage()));
+        } catch (SettingsException e) {
+            throw new RefusedException(Refusal.Code.BAD_SETTINGS, String.join("; ", e.problems()));
+        }
+        Set<String> names = new TreeSet<>(facts.own().keySet());
+        scope.topics(source).forEach(topic -> names.add(topic.name()));
+        DiscoveryPlan plan = DiscoveryPlan.of(facts, settings, scope, source, describe(names));
+        plan.refused().forEach(notes::topic);
+        return new DiscoveryWrites(calls, claims, notes, facts, settings, plan).run();
+    }
+
+    private SourceTopics askSource(MirrorFacts facts) {
+        SourceTopics source;
+        try {
+            source = SourceTopics.of(calls.source().allTopics());
+        } catch (NoAnswerException e) {
+            throw new RefusedException(
+                    Refusal.Code.SOURCE_UNREACHABLE, "cannot list the topics of the source: " + e.getMessage());
+        }
+        String known = facts.definition().sourceClusterId();
+        if (known != null && !known.equals(source.clusterId())) {
+            throw new RefusedException(
+                    Refusal.Code.SOURCE_OTHER_CLUSTER,
+                    "the source answers as cluster " + source.clusterId() + ", not " + known
+                            + "; nothing is taken from it");
+        }
+        return source;
+    }
+
+    private DestinationAccess.Described describe(Set<String> names) {
+        try {
+            return await(() -> calls.parts().destination().describe(names));
+        } catch (NoAnswerException e) {
+            throw new RefusedException(
+                    Refusal.Code.DESTINATION_UNREADABLE,
+                    "topics of the destination cannot be described: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+
+import io.kmirrord.daemon.coordinator.job.NodeCheck;
+
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out what a look decided: stops first, as they need the fewest to live. For one look; blocks. */
+record DiscoveryWrites(
+        MirrorCalls calls,
+        Claims claims,
+        DiscoveryNotes notes,
+        MirrorFacts facts,
+        MirrorSettings settings,
+        DiscoveryPlan plan) {
+    private static final Logger LOG = LoggerFactory.getLogger(DiscoveryWrites.class);
+
+    /** Does it; topics that are skipped are in the notes. */
+    DiscoveryJob.Found run() {
+        List<String> stopped = stop();
+        List<SourceTopic> create = plan.create().stream()
+                .filter(topic -> claims.retries().mayAsk(topic.name(), calls.nowMs()))
+                .toList();
+        if (plan.start().isEmpty() && create.isEmpty() && plan.grow().isEmpty()) {
+            return new DiscoveryJob.Found(List.of(), List.of(), stopped, List.of());
+        }
+        String missing = missingNodes();
+        if (missing != null) {
+            notes.whole(new Refusal(Refusal.Code.NODES_UNKNOWN, "new topics and partitions wait: " + missing));
+            return new DiscoveryJob.Found(List.of(), List.of(), stopped, List.of());
+        }
+        List<String> grown = grow();
+        return new DiscoveryJob.Found(start(create), grown, stopped, List.of());
+    }
+
+    private List<String> stop() {
+        List<StateRecord> records = plan.stop().stream()
+                .map(desired -> TopicWrites.stop(desired, "source-deleted-" + calls.nowMs(), calls.nowMs()))
+                .toList();
+        try {
+            calls.state().write(records);
+        } catch (NoAnswerException e) {
+            notWritten(e);
+            return List.of();
+        }
+        List<String> stopped = plan.stop().stream().map(DesiredTopic::topic).toList();
+        stopped.forEach(topic -> LOG.warn(
+                "mirror {}: {} was deleted at the source and is stopped, as on.source.delete=stop says",
+                calls.mirror(),
+                topic));
+        return stopped;
+    }
+
+    /** Returns which nodes are not guarded; null if all are. */
+    private @Nullable String missingNodes() {
+        String notYet = "not all of its nodes were heard of yet";
+        try {
+            NodeCheck check = calls.check(calls.nodes());
+            if (check instanceof NodeCheck.Missing missing) {
+                return missing.refusal().text();
+            }
+            return check instanceof NodeCheck.Fine ? null : notYet;
+        } catch (NoAnswerException e) {
+            return notYet + ": " + DaemonsPrincipal.refusal(e.reason(), "DESCRIBE on the cluster");
+        }
+    }
+
+    /** Adds partitions; returns the topics where that worked, in order. */
+    private List<String> grow() {
+        Map<String, CompletableFuture<Void>> requested = new TreeMap<>();
+        plan.grow()
+                .forEach((topic, partitions) ->
+                        requested.put(topic, calls.parts().destination().createPartitions(topic, partitions)));
+        List<String> grown = new ArrayList<>();
+        requested.forEach((topic, answer) -> {
+            Integer partitions = plan.grow().get(topic);
+            try {
+                await(() -> answer);
+                LOG.info("mirror {}: {} has {} partitions now", calls.mirror(), topic, partitions);
+                grown.add(topic);
+            } catch (NoAnswerException e) {
+                notes.topic(
+                        topic,
+                        new Refusal(
+                                Refusal.Code.PARTITIONS_NOT_ADDED,
+                                "partitions up to " + partitions + " cannot be added: "
+                                        + DaemonsPrincipal.refusal(e.reason(), "ALTER on topic " + topic)));
+            }
+        });
+        return grown;
+    }
+
+    /**
+     * Claims and creates what is new, and creates what was claimed before; returns what is new.
+     *
+     * @param create claimed before
+     */
+    private List<String> start(List<SourceTopic> create) {
+        List<SourceTopic> all = new ArrayList<>(plan.start());
+        all.addAll(create);
+        SourceConfigs configs = SourceConfigs.read(calls, all);
+        configs.failed()
+                .forEach((topic, why) -> notes.topic(topic, new Refusal(Refusal.Code.SOURCE_CONFIGS_UNREADABLE, why)));
+        long now = calls.nowMs();
+        long generation = Math.max(now, facts.highestGeneration() + 1);
+        RecordValue.StartRequest found = new RecordValue.StartRequest(
+                List.of(), List.of(), generation, false, false, 0, RecordValue.StartRequest.EARLIEST, now);
+        List<StateRecord> records = new ArrayList<>();
+        List<String> started = new ArrayList<>();
+        Map<String, CreateTopic> retries = new HashMap<>();
+        for (SourceTopic topic : plan.start()) {
+            Map<String, String> own = configs.configs().get(topic.name());
+            if (own != null) {
+                records.add(TopicWrites.desired(
+                        calls.mirror(), topic, "discovery-" + generation, found, LocalRecords.NONE, Map.of(), now));
+                retries.put(topic.name(), TopicWrites.creation(calls.mirror(), topic, generation, settings, own));
+                started.add(topic.name());
+            }
+        }
+        for (SourceTopic topic : create) {
+            Map<String, String> own = configs.configs().get(topic.name());
+            DesiredTopic watched = facts.own().get(topic.name());
+            if (own != null && watched != null) {
+                retries.put(
+                        topic.name(),
+                        TopicWrites.creation(
+                                calls.mirror(), topic, watched.desired().generation(), settings, own));
+            }
+        }
+        if (calls.facts().filter(DiscoveryPlan::mirrors).isEmpty()) {
+            // A stop came meanwhile, which a new topic would undo: one that is mirrored is enough to go on with others.
+            retries.keySet().removeAll(started);
+            records.clear();
+            started.clear();
+        }
+        return retries.isEmpty() ? List.of() : write(records, retries, started);
+    }
+
+    private List<String> write(List<StateRecord> records, Map<String, CreateTopic> retries, List<String> started) {
+        Claims.Result result;
+        started.forEach(topic -> LOG.info("mirror {}: {} is new at the source and is claimed", calls.mirror(), topic));
+        try {
+            result = claims.write(records, retries);
+        } catch (NoAnswerException e) {
+            notWritten(e);
+            return List.of();
+        }
+        result.lost().forEach(notes::topic);
+        result.failed().forEach((topic, why) -> LOG.warn("mirror {}: {}: {}", calls.mirror(), topic, why));
+        started.removeAll(result.lost().keySet());
+        return started;
+    }
+
+    private void notWritten(NoAnswerException problem) {
+        notes.whole(new Refusal(Refusal.Code.STATE_NOT_WRITTEN, String.valueOf(problem.getMessage())));
+    }
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SourcePosition;
+import io.kmirrord.statemachine.StateName;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records that clients wrote here and that a start would cut, as the source does not have them. Immutable.
+ *
+ * @param ends where the logs of topics end that are here already, by partition; 0 where that was not seen
+ * @param tails of partitions that have such records, the longest first
+ */
+record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails) {
+    static final LocalRecords NONE = new LocalRecords(Map.of(), List.of());
+    /** So that the answer fits into a record. */
+    private static final int MOST_SHOWN = 100;
+
+    LocalRecords {
+        ends = Map.copyOf(ends);
+        tails = tails.stream()
+                .sorted(Comparator.comparingLong(Tail::written).reversed())
+                .toList();
+    }
+
+    /**
+     * The end of a log.
+     *
+     * @param from first offset that the source does not have
+     * @param log figures of the whole log
+     */
+    record Tail(TopicPartition partition, long from, long end, DestinationAccess.LogFigures log) {
+
+        /** Offsets that were written; never falls, whatever retention removed of them since. */
+        long written() {
+            return end - from;
+        }
+
+        /** Records that are still there, markers of transactions included. */
+        long records() {
+            return end - Math.max(from, log.start());
+        }
+
+        private String text() {
+            String bytes = log.bytes() < 0
+                    ? ""
+                    : ", about " + Math.round((double) log.bytes() * records() / (end - log.start())) + " bytes";
+            String newest = log.newestAt() < from ? "" : ", newest " + Instant.ofEpochMilli(log.newestMs());
+            return records() + " records" + bytes + newest;
+        }
+    }
+
+    /**
+     * Returns the first offset that the source does not have, as far as both state topics tell: where the source stopped to mirror
+     * from here, if that was after the last stop here; else where that stop left off; else 0.
+     */
+    static long from(@Nullable Recorded stopped, @Nullable SourcePosition source) {
+        long opened = stopped == null || stopped.state() != StateName.STOPPED ? 0 : openedAt(stopped);
+        return source instanceof SourcePosition.Known known && (opened == 0 || known.lme() >= stopEpoch(stopped))
+                ? known.lmo()
+                : opened;
+    }
+
+    /** A start that was stopped before it changed the log left no mark of its own, and knows the position of the stop before. */
+    private static long openedAt(Recorded stopped) {
+        Position position = stopped.position();
+        return stopped.mark() < 0 && position != null && position.isKnown() ? position.lmo() + 1 : stopped.mark() + 1;
+    }
+
+    /** Returns whether the source said what it has from here; it may still mirror from here, or be unreadable. */
+    static boolean isAnswer(@Nullable SourcePosition source) {
+        return source instanceof SourcePosition.Known || source instanceof SourcePosition.Absent;
+    }
+
+    private static int stopEpoch(@Nullable Recorded stopped) {
+        return stopped == null ? -1 : stopped.stopEpoch();
+    }
+
+    /** Returns whether clients wrote to a topic what a start would cut. */
+    boolean concerns(String topic) {
+        return tails.stream().anyMatch(tail -> tail.partition().topic().equals(topic));
+    }
+
+    /** Returns the number that an operator has to confirm. */
+    long written() {
+        return tails.stream().mapToLong(Tail::written).sum();
+    }
+
+    /**
+     * Returns up to where logs of a topic may be cut, by partition: where they end now, and what was agreed to beyond that, in equal
+     * parts, so that all together stay within it.
+     */
+    Map<Integer, Long> bounds(String topic, long confirmed) {
+        long beyond = Math.max(0, confirmed - written()) / Math.max(1, ends.size());
+        Map<Integer, Long> bounds = new HashMap<>();
+        ends.forEach((partition, end) -> {
+            if (partition.topic().equals(topic)) {
+                bounds.put(partition.partition(), end + Math.min(beyond, Long.MAX_VALUE - end));
+            }
+        });
+        return bounds;
+    }
+
+    /** Returns it for operators, by partition. */
+    Map<String, String> details() {
+        Map<String, String> details = new LinkedHashMap<>();
+        tails.stream().limit(MOST_SHOWN).forEach(tail -> details.put("would cut " + tail.partition(), tail.text()));
+        if (tails.size() > MOST_SHOWN) {
+            details.put("would cut more", tails.size() - MOST_SHOWN + " partitions, with fewer records each");
+        }
+        return details;
+    }
+
+    /** Returns why nothing starts, null if it may. */
+    @Nullable
+    Refusal refusal(long confirmed) {
+        return written() <= confirmed ? null : new Refusal(Refusal.Code.LOCAL_RECORDS, text());
+    }
+
+    String text() {
+        return tails.stream().mapToLong(Tail::records).sum() + " records in " + tails.size()
+                + " partitions were written here, and the source does not have them: a start cuts them, and saves them"
+                + " first. To agree to that give --confirm-loss " + written();
+    }
+}

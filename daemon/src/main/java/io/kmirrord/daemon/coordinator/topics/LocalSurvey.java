@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SourcePosition;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out what clients wrote to topics that are to start and are here already. It reads offsets and both state topics, so that the
+ * topics stay writable until somebody agreed; what is cut exactly is found out by the partitions. Blocks.
+ */
+final class LocalSurvey {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalSurvey.class);
+
+    private final MirrorCalls calls;
+    private final Map<TopicPartition, PartitionId> ids = new HashMap<>();
+    private final Map<TopicPartition, Integer> leaders = new HashMap<>();
+
+    /** @param there topics of the destination, by name */
+    LocalSurvey(MirrorCalls calls, Collection<SourceTopic> start, Map<String, DestinationAccess.Topic> there) {
+        this.calls = calls;
+        for (SourceTopic topic : start) {
+            DestinationAccess.Topic here = there.get(topic.name());
+            if (here != null) {
+                here.partitions().forEach(partition -> {
+                    TopicPartition name = new TopicPartition(topic.name(), partition.number());
+                    ids.put(name, new PartitionId(calls.mirror(), here.id(), partition.number()));
+                    leaders.put(name, partition.leader());
+                });
+            }
+        }
+    }
+
+    /** The last stop of each partition, by whatever mirror. */
+    private Map<TopicPartition, Recorded> stops(StateView view) {
+        Map<PartitionId, TopicPartition> wanted = new HashMap<>();
+        ids.forEach((name, id) -> wanted.put(anyMirror(id), name));
+        Map<TopicPartition, Recorded> stops = new HashMap<>();
+        for (PartitionId id : view.partitions()) {
+            TopicPartition name = wanted.get(anyMirror(id));
+            if (name != null) {
+                view.partition(id).ifPresent(state -> stops.merge(name, state, LocalSurvey::later));
+            }
+        }
+        return stops;
+    }
+
+    /** Whatever mirror it was in. */
+    private PartitionId anyMirror(PartitionId id) {
+        return new PartitionId(calls.mirror(), id.topicId(), id.partition());
+    }
+
+    private static Recorded later(Recorded one, Recorded two) {
+        return Comparator.comparingInt(Recorded::stopEpoch).compare(one, two) > 0 ? one : two;
+    }
+
+    /**
+     * Returns what was written to the topics here.
+     *
+     * @param mayWait whether a stop that is under way may be awaited: what clients write once it is done is known only then
+     * @return empty if one is under way
+     */
+    Optional<LocalRecords> run(boolean mayWait) {
+        if (ids.isEmpty()) {
+            return Optional.of(LocalRecords.NONE);
+        }
+        Map<TopicPartition, Recorded> stops = await(() -> calls.parts().topic().read(this::stops));
+        Known known = new Known(stops, await(() -> calls.parts().destination().ends(Set.copyOf(ids.keySet()))));
+        return mayWait && !ids.keySet().stream().allMatch(known::isOpen)
+                ? Optional.empty()
+                : Optional.of(survey(known));
+    }
+
+    private record Known(Map<TopicPartition, Recorded> stops, Map<TopicPartition, Long> ends) {
+        /** Returns whether clients can write to it: no stop is under way. */
+        boolean isOpen(TopicPartition partition) {
+            Recorded last = stops.get(partition);
+            return last == null || last.state() == StateName.STOPPED;
+        }
+
+        boolean isWritten(TopicPartition partition) {
+            return isOpen(partition)
+                    && ends.getOrDefault(partition, 0L)
+                            > LocalRecords.from(stops.get(partition), new SourcePosition.Absent());
+        }
+    }
+
+    /** The source is asked only of partitions that something was written to: it may have mirrored that from here. */
+    private LocalRecords survey(Known known) {
+        Map<TopicPartition, CompletableFuture<SourcePosition>> requested = new HashMap<>();
+        Map<TopicPartition, Integer> led = new TreeMap<>(PartitionMaps.BY_NAME);
+        ids.forEach((partition, id) -> {
+            if (known.isWritten(partition)) {
+                led.put(partition, leaders.getOrDefault(partition, -1));
+                requested.put(partition, calls.parts().source().position(id, partition.topic()));
+            }
+        });
+        Map<TopicPartition, DestinationAccess.LogFigures> logs = led.isEmpty()
+                ? Map.of()
+                : await(() -> calls.parts().destination().figures(led));
+        Map<TopicPartition, SourcePosition> positions = new HashMap<>();
+        requested.forEach((partition, answer) -> {
+            try {
+                positions.put(partition, await(() -> answer));
+            } catch (NoAnswerException e) {
+                LOG.debug("mirror {}: the source reports no position for {}", calls.mirror(), partition, e);
+            }
+        });
+        return records(known, positions, logs);
+    }
+
+    private LocalRecords records(
+            Known known,
+            Map<TopicPartition, SourcePosition> positions,
+            Map<TopicPartition, DestinationAccess.LogFigures> logs) {
+        List<LocalRecords.Tail> tails = new ArrayList<>();
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (TopicPartition partition : ids.keySet()) {
+            Long end = known.ends().get(partition);
+            SourcePosition position = positions.get(partition);
+            DestinationAccess.LogFigures log = logs.get(partition);
+            if (!known.isOpen(partition)) {
+                continue;
+            }
+            if (end != null && !known.isWritten(partition)) {
+                ends.put(partition, end);
+            } else if (end == null || log == null || !LocalRecords.isAnswer(position)) {
+                // What cannot be seen now was shown to nobody: if there is anything to cut, the partition asks for
+                // itself.
+                ends.put(partition, 0L);
+            } else {
+                ends.put(partition, end);
+                long from = LocalRecords.from(known.stops().get(partition), position);
+                if (end > Math.max(from, log.start())) {
+                    tails.add(new LocalRecords.Tail(partition, from, end, log));
+                }
+            }
+        }
+        return new LocalRecords(ends, tails);
+    }
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.controller.DrainReport;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.statemachine.decision.ProducerIdRange;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sees to it that no id that the destination gives to its own producers from now on comes in a mirrored batch too (F9):
+ * reserves a range at the controller, then proves on every broker that the ids from before are used up. Done before each
+ * start, as nothing tells whether a broker kept ids from before but asking it. Blocks.
+ *
+ * @param nodes of the destination
+ * @param expiresMs of the start request
+ */
+record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expiresMs) {
+    private static final Logger LOG = LoggerFactory.getLogger(ProducerIdJob.class);
+    /** For the answer of the controller, an election included. */
+    private static final Duration ANSWER = Duration.ofSeconds(15);
+    /** For some thousand answers of each broker, on a busy cluster. */
+    private static final Duration DRAIN = Duration.ofSeconds(30);
+    /** Left of the start request's time, to tell what came of it. */
+    private static final Duration MARGIN = Duration.ofSeconds(1);
+
+    /**
+     * @param sourceClusterId null only where the source has none
+     * @throws RefusedException if ids may still be the source's
+     */
+    void run(@Nullable String sourceClusterId) {
+        String source = sourceClusterId == null ? "" : sourceClusterId;
+        ProducerIdRange range = ProducerIdRange.of(calls.parts().topic().clusterId(), source);
+        long present = reserve(range.base());
+        ProducerIdRange.Verdict verdict = range.judge(present);
+        while (verdict instanceof ProducerIdRange.Raise raise) {
+            LOG.info(
+                    "mirror {}: the next producer id {} may be one of the source's, goes on to {}",
+                    calls.mirror(),
+                    present,
+                    raise.next());
+            present = reserve(raise.next());
+            verdict = range.judge(present);
+        }
+        if (verdict instanceof ProducerIdRange.Keep keep) {
+            LOG.info(
+                    "mirror {}: producer ids of the destination's own are from {} on{}",
+                    calls.mirror(),
+                    keep.least(),
+                    keep.least() == range.base()
+                            ? ""
+                            : ", above its own range: reserved earlier, or the source's came in between");
+            drain(keep.least());
+        }
+    }
+
+    /** Returns from which id on the cluster gives out ids. */
+    private long reserve(long next) {
+        Duration within = atMost(ANSWER);
+        try {
+            return await(() -> calls.parts()
+                    .controller()
+                    .reserveProducerIds(next)
+                    .orTimeout(within.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (NoAnswerException e) {
+            throw new RefusedException(
+                    Refusal.Code.PRODUCER_IDS_NOT_RESERVED,
+                    "producer ids cannot be reserved: "
+                            + (e.reason() instanceof TimeoutException
+                                    ? "no active controller answered within " + within.toMillis() + " ms"
+                                    : e.getMessage()));
+        }
+    }
+
+    private void drain(long least) {
+        DrainReport report;
+        try {
+            report = await(() -> calls.parts().destination().drainProducerIds(nodes, least, atMost(DRAIN)));
+        } catch (NoAnswerException e) {
+            throw notDrained("cannot request producer ids from the brokers: " + e.getMessage());
+        }
+        if (report.undrained().values().stream().anyMatch(why -> why.unauthorized())) {
+            throw new RefusedException(
+                    Refusal.Code.PRODUCER_IDS_UNAUTHORIZED,
+                    "the daemons' principal may not draw producer ids: " + report.text()
+                            + ". Grant it IdempotentWrite on the cluster, with kafka-acls --add --allow-principal"
+                            + " User:NAME --operation IdempotentWrite --cluster, then start again");
+        }
+        if (!report.undrained().isEmpty()) {
+            throw notDrained(
+                    report.undrained().size() + " of " + report.brokers().size()
+                            + " registered brokers may still give producer ids below " + least
+                            + ", which mirrored batches may carry too: " + report.text()
+                            + ". Bring them back, or unregister a broker that is gone, then start again");
+        }
+    }
+
+    private static RefusedException notDrained(String text) {
+        return new RefusedException(Refusal.Code.PRODUCER_IDS_NOT_DRAINED, text);
+    }
+
+    private Duration atMost(Duration patience) {
+        long left = expiresMs - calls.nowMs() - MARGIN.toMillis();
+        return Duration.ofMillis(Math.max(0, Math.min(patience.toMillis(), left)));
+    }
+}

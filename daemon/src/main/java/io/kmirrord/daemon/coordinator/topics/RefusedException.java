@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+
+import java.util.Map;
+
+/** A job goes no further, for a reason that operators are told. */
+final class RefusedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Refusal refusal;
+    private final transient Map<String, String> details;
+
+    RefusedException(Refusal refusal) {
+        this(refusal, Map.of());
+    }
+
+    /** @param details of the outcome, for tools */
+    RefusedException(Refusal refusal, Map<String, String> details) {
+        super(refusal.text());
+        this.refusal = refusal;
+        this.details = details;
+    }
+
+    RefusedException(Refusal.Code code, String text) {
+        this(new Refusal(code, text));
+    }
+
+    Refusal refusal() {
+        return refusal;
+    }
+
+    Map<String, String> details() {
+        return details;
+    }
+}

@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+
+import io.kmirrord.daemon.coordinator.job.NodeCheck;
+
+import io.kmirrord.daemon.coordinator.job.NameList;
+
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves requests to start topics, the oldest first: checks, then one write of everything, then the outcome. Confined to one thread;
+ * blocks.
+ */
+public final class StartJob {
+    private static final Logger LOG = LoggerFactory.getLogger(StartJob.class);
+    private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
+    /** Time that a start needs for its last checks and writes. */
+    private static final Duration TO_BEGIN = Duration.ofSeconds(30);
+
+    private final MirrorCalls calls;
+    private final Claims claims;
+    private final Runnable discovery;
+    private final Set<RecordKey.Request> answered = new HashSet<>();
+
+    /** @param discovery looks for new topics soon */
+    public StartJob(MirrorCalls calls, Claims claims, Runnable discovery) {
+        this.calls = calls;
+        this.claims = claims;
+        this.discovery = discovery;
+    }
+
+    /** A request that is served. */
+    private record Start(
+            RecordKey.Request key,
+            RecordValue.StartRequest request,
+            MirrorFacts facts,
+            MirrorSettings settings,
+            StartScope scope) {
+
+        /** Nothing is to be changed. */
+        boolean isPreview() {
+            return facts.starts().get(key) instanceof RecordValue.StartPreview;
+        }
+
+        /** A predecessor wrote the desired states and did not live to say so: the request is granted, whatever fails by now. */
+        boolean begun() {
+            return facts.own().values().stream().anyMatch(own -> own.desired().generation() == request.generation());
+        }
+    }
+
+    /** The request has to wait for something, and time for that is left. */
+    private static final class NotYetException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** Serves one request; returns when to look for the next one, null if there is none. */
+    @Nullable
+    public Duration run() {
+        MirrorFacts facts = calls.facts().orElse(null);
+        RecordKey.Request key = facts == null
+                ? null
+                : facts.starts().keySet().stream()
+                        .filter(request -> !answered.contains(request))
+                        .min(Comparator.comparing(RecordKey.Request::requestId))
+                        .orElse(null);
+        if (facts == null || key == null) {
+            return null;
+        }
+        RecordValue.Outcome outcome;
+        try {
+            outcome = serve(key, Objects.requireNonNull(facts.starts().get(key)).start(), facts);
+        } catch (NotYetException e) {
+            return CHECK_AGAIN;
+        } catch (RefusedException e) {
+            LOG.warn("mirror {}: start refused: {}", calls.mirror(), e.getMessage());
+            Map<String, String> details = new HashMap<>(e.details());
+            details.put("code", e.refusal().code().name());
+            outcome = outcome(false, e.refusal().text(), details);
+        }
+        answered.add(key);
+        calls.answer(key, outcome);
+        return Duration.ZERO;
+    }
+
+    private static RecordValue.Outcome outcome(boolean done, String message, Map<String, String> details) {
+        return new RecordValue.Outcome(done, message, -1, 0, details);
+    }
+
+    private RecordValue.Outcome serve(RecordKey.Request key, RecordValue.StartRequest request, MirrorFacts facts) {
+        Start start = parse(key, request, facts);
+        DestinationAccess.Nodes nodes = start.begun() || start.isPreview() ? null : checkNodes(request);
+        SourceTopics source = askSource(start);
+        Set<String> names = new TreeSet<>();
+        start.scope().topics(source).forEach(topic -> names.add(topic.name()));
+        DestinationAccess.Described there = await(
+                "topics of the destination cannot be described",
+                () -> calls.parts().destination().describe(names));
+        StartPlan.Decision decision =
+                StartPlan.of(facts, request, start.scope(), source, there.topics(), unfit(there, request));
+        if (decision.refusal() != null) {
+            throw new RefusedException(decision.refusal());
+        }
+        StartPlan plan = Objects.requireNonNull(decision.plan());
+        LocalRecords local = new LocalSurvey(calls, plan.start(), there.topics())
+                .run(!expiresWithin(TO_BEGIN, request))
+                .orElseThrow(NotYetException::new);
+        Map<String, Map<Integer, Long>> chosen = ChosenStarts.read(calls, plan.start(), request.fromMs());
+        // Before anything is fenced: whoever did not mean to start goes on writing.
+        Refusal loss = local.refusal(request.confirmedLoss());
+        if (start.isPreview()) {
+            return preview(plan, loss, local);
+        }
+        if (loss != null) {
+            throw new RefusedException(loss, local.details());
+        }
+        if (nodes != null) {
+            // The last check, as it is the only one that leaves something behind.
+            new ProducerIdJob(calls, nodes, request.expiresMs()).run(source.clusterId());
+        }
+        return write(start, source, plan, local, chosen);
+    }
+
+    private Start parse(RecordKey.Request key, RecordValue.StartRequest request, MirrorFacts facts) {
+        try {
+            MirrorSettings settings = MirrorSettings.parse(facts.definition().config());
+            StartScope scope = StartScope.of(facts.definition(), request);
+            if (scope.isEmpty()) {
+                throw new RefusedException(
+                        Refusal.Code.NO_PATTERN,
+                        "mirror '" + calls.mirror()
+                                + "' has no topics yet; name some, or a pattern such as 'orders-.*'");
+            }
+            return new Start(key, request, facts, settings, scope);
+        } catch (SettingsException e) {
+            throw new RefusedException(Refusal.Code.BAD_SETTINGS, String.join("; ", e.problems()));
+        } catch (IllegalArgumentException e) {
+            throw new RefusedException(Refusal.Code.BAD_PATTERN, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private boolean expiresWithin(Duration wait, RecordValue.StartRequest request) {
+        return calls.nowMs() + wait.toMillis() >= request.expiresMs();
+    }
+
+    /** Returns the nodes of the destination, once all that must be guarded are. */
+    private DestinationAccess.Nodes checkNodes(RecordValue.StartRequest request) {
+        DestinationAccess.Nodes nodes;
+        try {
+            nodes = calls.nodes();
+        } catch (NoAnswerException e) {
+            if (e.reason() instanceof AuthorizationException) {
+                throw new RefusedException(
+                        Refusal.Code.DESTINATION_UNAUTHORIZED,
+                        "nodes of the destination cannot be listed: "
+                                + DaemonsPrincipal.refusal(e.reason(), "DESCRIBE on the cluster"));
+            }
+            throw e;
+        }
+        NodeCheck check = calls.check(nodes);
+        if (check instanceof NodeCheck.Missing missing) {
+            throw new RefusedException(missing.refusal());
+        }
+        if (check instanceof NodeCheck.NotYet) {
+            throw expiresWithin(CHECK_AGAIN, request)
+                    ? new RefusedException(
+                            Refusal.Code.NODES_UNKNOWN,
+                            "not every daemon was heard of since this one began to listen; start again in some"
+                                    + " seconds")
+                    : new NotYetException();
+        }
+        return nodes;
+    }
+
+    private SourceTopics askSource(Start start) {
+        try {
+            return SourceTopics.of(calls.source().allTopics());
+        } catch (NoAnswerException e) {
+            if (start.begun() && !expiresWithin(CHECK_AGAIN, start.request())) {
+                LOG.warn("mirror {}: cannot list the topics of its source: {}", calls.mirror(), e.getMessage());
+                throw new NotYetException();
+            }
+            throw new RefusedException(
+                    Refusal.Code.SOURCE_UNREACHABLE,
+                    "the source of mirror '" + calls.mirror() + "' does not list its topics: " + e.getMessage()
+                            + "; check " + SourceSettings.WHERE + ", the network and the login in the profile");
+        }
+    }
+
+    /** Returns which topics that exist here already cannot be started, as by configs that a mirror topic cannot have. */
+    private Map<String, Refusal> unfit(DestinationAccess.Described there, RecordValue.StartRequest request) {
+        Map<String, ConfigAnswer> configs = await(
+                "configs of the destination cannot be read",
+                () -> calls.parts().configs().read(there.topics().keySet()));
+        Map<String, Refusal> unfit = new HashMap<>(TopicCheck.unreadable(there));
+        configs.forEach((topic, answer) -> {
+            Refusal refusal = TopicCheck.of(topic, answer);
+            if (refusal != null) {
+                unfit.put(topic, refusal);
+            }
+        });
+        if (request.fromMs() != RecordValue.StartRequest.EARLIEST) {
+            there.topics().keySet().forEach(topic -> unfit.putIfAbsent(topic, TopicCheck.withoutHistory(topic)));
+        }
+        return unfit;
+    }
+
+    private static RecordValue.Outcome preview(StartPlan plan, @Nullable Refusal loss, LocalRecords local) {
+        String topics = NameList.of(plan.start().stream().map(SourceTopic::name).toList());
+        return outcome(
+                true,
+                "would start " + (topics.isEmpty() ? "no topic yet" : topics)
+                        + (loss == null ? "; nothing that was written here is cut" : "; " + loss.text()),
+                local.details());
+    }
+
+    private RecordValue.Outcome write(
+            Start start,
+            SourceTopics source,
+            StartPlan plan,
+            LocalRecords local,
+            Map<String, Map<Integer, Long>> chosen) {
+        SourceConfigs configs = SourceConfigs.read(calls, plan.create());
+        StartReport report = new StartReport(start.request(), plan, configs.failed());
+        if (report.nothingStarts() && !report.done()) {
+            throw new RefusedException(Refusal.Code.NOT_CREATED, report.message());
+        }
+        MirrorFacts newest = newest(start);
+        long now = calls.nowMs();
+        String operation = start.key().requestId();
+        List<StateRecord> records = new ArrayList<>();
+        TopicWrites.definition(newest, start.request(), source.clusterId(), operation, now)
+                .ifPresent(records::add);
+        Set<String> created = plan.create().stream().map(SourceTopic::name).collect(Collectors.toSet());
+        for (SourceTopic topic : plan.start()) {
+            if (!configs.failed().containsKey(topic.name())) {
+                Map<Integer, Long> starts = created.contains(topic.name())
+                        ? chosen.getOrDefault(topic.name(), Map.of())
+                        : keptStarts(start.facts().own().get(topic.name()));
+                records.add(TopicWrites.desired(calls.mirror(), topic, operation, start.request(), local, starts, now));
+            }
+        }
+        Map<String, CreateTopic> retries = new HashMap<>();
+        for (SourceTopic topic : plan.create()) {
+            Map<String, String> own = configs.configs().get(topic.name());
+            if (own != null) {
+                retries.put(
+                        topic.name(),
+                        TopicWrites.creation(
+                                calls.mirror(), topic, start.request().generation(), start.settings(), own));
+            }
+        }
+        Claims.Result result = claims.write(records, retries);
+        result.lost().forEach((topic, refusal) -> report.created(topic, refusal.text()));
+        result.created().forEach(topic -> report.created(topic, null));
+        result.failed().forEach(report::created);
+        LOG.info("mirror {}: {}", calls.mirror(), report.message());
+        if (!result.lost().isEmpty()) {
+            discovery.run();
+        }
+        return outcome(report.done(), report.message(), report.details());
+    }
+
+    /** Reads the mirror once more: a failover may have withdrawn the request since, or another command changed the mirror. */
+    private MirrorFacts newest(Start start) {
+        return calls.facts()
+                .filter(newest -> start.begun() || newest.starts().containsKey(start.key()))
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.Code.WITHDRAWN,
+                        "the request was withdrawn by a stop, or its time is over; nothing was started"));
+    }
+
+    /** A copy that goes on began where it was let begin. */
+    private static Map<Integer, Long> keptStarts(@Nullable DesiredTopic before) {
+        return before == null ? Map.of() : before.desired().chosenStarts();
+    }
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+
+import io.kmirrord.daemon.coordinator.job.NameList;
+
+import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Outcome of a start, collected as it comes in. Confined to one thread. */
+final class StartReport {
+    private final long generation;
+    private final Set<String> started = new TreeSet<>();
+    private final Set<String> skipped;
+    private final Set<String> created = new TreeSet<>();
+    private final Map<String, String> refused = new TreeMap<>();
+
+    /** @param failed why topics of the plan are left out, by name */
+    StartReport(RecordValue.StartRequest request, StartPlan plan, Map<String, String> failed) {
+        generation = request.generation();
+        skipped = new TreeSet<>(plan.skipped());
+        plan.refused().forEach((topic, refusal) -> refused.put(topic, refusal.text()));
+        refused.putAll(failed);
+        plan.start().stream()
+                .map(SourceTopic::name)
+                .filter(name -> !failed.containsKey(name))
+                .forEach(started::add);
+        plan.begun().stream().map(SourceTopic::name).forEach(started::add);
+    }
+
+    boolean nothingStarts() {
+        return started.isEmpty();
+    }
+
+    /** What came of a creation. {@code why} is null if it is done. */
+    void created(String topic, @Nullable String why) {
+        if (why == null) {
+            created.add(topic);
+        } else {
+            refused.put(topic, why);
+        }
+    }
+
+    /** Whether anything that was to be started is there to be mirrored, or may yet come. */
+    boolean done() {
+        return (started.isEmpty() && (refused.isEmpty() || !skipped.isEmpty()))
+                || started.stream().anyMatch(topic -> !refused.containsKey(topic));
+    }
+
+    String message() {
+        if (started.isEmpty() && refused.isEmpty()) {
+            String now = skipped.isEmpty()
+                    ? "no topic matches yet"
+                    : "all " + skipped.size() + " topics that match were started before";
+            return now + "; the patterns are kept, and topics that match start when they appear";
+        }
+        StringBuilder text = new StringBuilder();
+        text.append(started.size()).append(" topics start in generation ").append(generation);
+        if (!created.isEmpty()) {
+            text.append(", ").append(created.size()).append(" of them created");
+        }
+        if (!skipped.isEmpty()) {
+            text.append("; ").append(skipped.size()).append(" were started before");
+        }
+        if (!refused.isEmpty()) {
+            text.append("; ").append(refused.size()).append(" cannot be mirrored: ");
+            text.append(refused.values().stream().limit(NameList.MOST).collect(Collectors.joining(". ")));
+        }
+        return text.toString();
+    }
+
+    Map<String, String> details() {
+        Map<String, String> details = new LinkedHashMap<>();
+        details.put("generation", Long.toString(generation));
+        details.put("topics", NameList.of(started));
+        details.put("skipped", NameList.of(skipped));
+        details.put("created", NameList.of(created));
+        details.put("refused", NameList.of(refused.keySet()));
+        if (!done()) {
+            details.put("code", Refusal.Code.NOT_CREATED.name());
+        }
+        return details;
+    }
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.daemon.controller.ControllerCalls;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates topics at the destination as they are at the source. Stateless; blocks. */
+final class TopicCreation {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicCreation.class);
+
+    private static final String INVALID_CONFIG = Errors.INVALID_CONFIG.name();
+    /** A dot at the end of a sentence is no part of a key either. */
+    private static final Pattern NOT_IN_A_KEY = Pattern.compile("[^\\w.-]+|[.](?!\\w)");
+
+    private TopicCreation() {}
+
+    /** Creates topics, all at the same time. Returns why some cannot be created, by name. */
+    static Map<String, String> create(ControllerCalls controller, Collection<CreateTopic> requests) {
+        Map<String, String> failed = new TreeMap<>();
+        List<CreateTopic> left = List.copyOf(requests);
+        while (!left.isEmpty()) {
+            Map<CreateTopic, CompletableFuture<?>> requested = new LinkedHashMap<>();
+            left.forEach(request -> requested.put(request, controller.createTopic(request)));
+            List<CreateTopic> again = new ArrayList<>();
+            requested.forEach((request, answer) -> {
+                try {
+                    await(() -> answer);
+                    LOG.info("{} is there with the source's id, configs {}", request.name(), request.configs());
+                } catch (NoAnswerException e) {
+                    Map<String, String> accepted = withoutRefused(request.configs(), e.reason());
+                    if (accepted.size() == request.configs().size()) {
+                        failed.put(request.name(), text(request, e.reason()));
+                    } else {
+                        LOG.warn(
+                                "{} is created without configs that are not valid here: {}",
+                                request.name(),
+                                e.getMessage());
+                        again.add(with(accepted, request));
+                    }
+                }
+            });
+            left = again;
+        }
+        return failed;
+    }
+
+    private static CreateTopic with(Map<String, String> configs, CreateTopic request) {
+        return new CreateTopic(
+                request.topicId(),
+                request.name(),
+                request.partitions(),
+                request.replicationFactor(),
+                request.firstLeaderEpoch(),
+                configs,
+                request.fence());
+    }
+
+    private static String text(CreateTopic request, Throwable problem) {
+        if (!(problem instanceof BridgeException refusal)) {
+            return String.valueOf(problem.getMessage());
+        }
+        String text = refusal.code() + ", " + refusal.getMessage();
+        return refusal.code() == ErrorCode.EXISTS
+                ? text + ". Nothing was touched: delete or rename the topic at the destination, or exclude '"
+                        + request.name() + "' from the mirror"
+                : text;
+    }
+
+    /**
+     * Returns configs without those that the controller named as it refused them: a value of an older source may not be valid
+     * any more. The copy is worth more than that, and the sync of configs reports it.
+     */
+    static Map<String, String> withoutRefused(Map<String, String> configs, Throwable problem) {
+        String text = problem instanceof BridgeException ? String.valueOf(problem.getMessage()) : "";
+        int at = text.indexOf(INVALID_CONFIG);
+        if (at < 0) {
+            return configs;
+        }
+        Set<String> named = new HashSet<>(Arrays.asList(NOT_IN_A_KEY.split(text.substring(at))));
+        Map<String, String> accepted = new TreeMap<>(configs);
+        accepted.keySet().removeIf(named::contains);
+        return accepted;
+    }
+}

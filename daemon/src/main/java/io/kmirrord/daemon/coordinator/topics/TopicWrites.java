@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+
+import io.kmirrord.bridge.wire.Fence;
+import io.kmirrord.bridge.wire.Phase;
+import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.decision.EpochBlocks;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The records that starting topics writes. Pure. */
+final class TopicWrites {
+    private TopicWrites() {}
+
+    /**
+     * The desired state that begins a generation.
+     *
+     * @param local what was written here and may be cut
+     * @param chosenStarts first offsets of a topic that is not copied whole, by partition
+     */
+    static StateRecord desired(
+            String mirror,
+            SourceTopic topic,
+            String operationId,
+            RecordValue.StartRequest request,
+            LocalRecords local,
+            Map<Integer, Long> chosenStarts,
+            long nowMs) {
+        return new StateRecord(
+                new RecordKey.MirrorTopic(mirror, topic.name(), request.generation(), 0, operationId),
+                new RecordValue.MirrorTopic(
+                        topic.id(),
+                        Desired.MIRRORING,
+                        request.overwriteLocal(),
+                        // What was agreed to by its number needs no second question for being many.
+                        request.confirmCut() || local.concerns(topic.name()),
+                        local.bounds(topic.name(), request.confirmedLoss()),
+                        chosenStarts,
+                        nowMs));
+    }
+
+    /** The desired state that ends a generation. */
+    static StateRecord stop(DesiredTopic desired, String operationId, long nowMs) {
+        return new StateRecord(
+                new RecordKey.MirrorTopic(
+                        desired.mirror(),
+                        desired.topic(),
+                        desired.generation(),
+                        desired.desired().revision() + 1,
+                        operationId),
+                new RecordValue.MirrorTopic(
+                        desired.topicId(),
+                        Desired.STOPPED,
+                        desired.desired().overwriteLocal(),
+                        desired.desired().confirmCut(),
+                        desired.desired().seenEnds(),
+                        desired.desired().chosenStarts(),
+                        nowMs));
+    }
+
+    /** The next revision of the mirror's definition with the request's patterns; empty if that changes nothing. */
+    static Optional<StateRecord> definition(
+            MirrorFacts facts,
+            RecordValue.StartRequest request,
+            @Nullable String clusterId,
+            String operationId,
+            long nowMs) {
+        RecordValue.Mirror before = facts.definition();
+        RecordValue.Mirror after = started(facts, request, clusterId, before.atMs());
+        return after.equals(before)
+                ? Optional.empty()
+                : Optional.of(new StateRecord(
+                        new RecordKey.Mirror(facts.mirror(), facts.revision() + 1, operationId),
+                        started(facts, request, clusterId, nowMs)));
+    }
+
+    private static RecordValue.Mirror started(
+            MirrorFacts facts, RecordValue.StartRequest request, @Nullable String clusterId, long atMs) {
+        RecordValue.Mirror before = facts.definition();
+        return new RecordValue.Mirror(
+                before.config(),
+                StartScope.union(before.includes(), request.includes()),
+                StartScope.union(before.excludes(), request.excludes()),
+                StartScope.started(facts, request),
+                before.sourceClusterId() == null ? clusterId : before.sourceClusterId(),
+                before.sinceGeneration(),
+                false,
+                atMs);
+    }
+
+    /** The request to create a topic as it is at the source. */
+    static CreateTopic creation(
+            String mirror,
+            SourceTopic topic,
+            long generation,
+            MirrorSettings settings,
+            Map<String, String> sourceConfigs) {
+        return new CreateTopic(
+                topic.id(),
+                topic.name(),
+                topic.partitions().size(),
+                settings.replicationFactor(),
+                // Strictly above every mirrored epoch from the first batch on (R2), with headroom.
+                topic.highestEpoch() + EpochBlocks.RAISE_BY,
+                settings.configs().wanted(sourceConfigs),
+                new Fence(mirror, generation, Phase.PREPARING, -1, new TreeMap<>()));
+    }
+
+    /** What a topic is created with was taken over from the source, so that it goes with it. */
+    static StateRecord taken(CreateTopic creation, long nowMs) {
+        return new StateRecord(
+                new RecordKey.ConfigSync(
+                        creation.fence().mirror(),
+                        creation.name(),
+                        creation.fence().generation()),
+                new RecordValue.ConfigSync(0, creation.configs(), Map.of(), false, nowMs));
+    }
+}

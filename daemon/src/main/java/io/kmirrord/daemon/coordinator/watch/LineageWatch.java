@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.watch;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.Hop;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes down by which mirrors the source has the topics of a mirror, for clusters that mirror from here. Where it finds this
+ * cluster among them, a ring has closed that no start could see, because two of its starts were at the same time: what is
+ * written then makes the partitions FAIL at every daemon. Confined to one thread; blocks.
+ */
+public record LineageWatch(MirrorCalls calls) {
+    private static final Logger LOG = LoggerFactory.getLogger(LineageWatch.class);
+
+    /** The desired state, and what was written. */
+    private record Facts(Map<String, UUID> topics, Map<String, RecordValue.Lineage> written) {
+        static Facts read(StateView view, String mirror) {
+            Map<String, UUID> topics = new HashMap<>();
+            view.topics(mirror).forEach((name, desired) -> {
+                if (desired.topicId() != null && desired.state() != Desired.STOPPED) {
+                    topics.put(name, desired.topicId());
+                }
+            });
+            return new Facts(topics, view.lineages(mirror));
+        }
+    }
+
+    /** Looks once; returns the time until the next look. What was written stays if the source cannot be asked: it may still mirror. */
+    public Duration run() {
+        Facts facts = calls.state().readOwn(view -> Facts.read(view, calls.mirror()));
+        Map<String, List<Hop>> upstream =
+                facts.topics().isEmpty() ? Map.of() : calls.source().upstream(facts.topics());
+        List<StateRecord> records = new ArrayList<>();
+        upstream.forEach((topic, hops) -> {
+            RecordValue.Lineage before = facts.written().get(topic);
+            if (before == null || !before.hops().equals(hops)) {
+                LOG.info("mirror {}: its source has {} by {}", calls.mirror(), topic, hops);
+                records.add(new StateRecord(
+                        new RecordKey.Lineage(calls.mirror(), topic), new RecordValue.Lineage(hops, calls.nowMs())));
+            }
+        });
+        facts.written().keySet().stream()
+                .filter(topic -> !upstream.containsKey(topic))
+                .forEach(topic -> records.add(new StateRecord(new RecordKey.Lineage(calls.mirror(), topic), null)));
+        calls.state().write(records);
+        return calls.parts().timing().discovery();
+    }
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.watch;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.sync.PresentStates;
+import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.daemon.sync.groups.RetainedRecords;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Compares where logs begin at the source and here, and finds copies that lost their beginning: records that the source has
+ * and that retention here would have kept. A broker that drops segments after a crash says nothing of it. Thread-safe; blocks.
+ */
+public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Map<TopicPartition, Long>> {
+    /** Of reports. */
+    public static final String SUBJECT = "logs";
+
+    /** Partitions that are mirrored, with the offset at which an operator let the copy begin, 0 for one that is whole. */
+    @Override
+    public Map<TopicPartition, Long> read(StateView view) {
+        Map<TopicPartition, Long> mirroring = new HashMap<>();
+        Map<String, DesiredTopic> topics = view.topics(calls.mirror());
+        Map<TopicPartition, Long> chosen = PresentStates.chosenStarts(topics.values());
+        PresentStates.of(view, calls.mirror(), topics).forEach((partition, state) -> {
+            if (state == StateName.MIRRORING) {
+                mirroring.put(partition, chosen.getOrDefault(partition, 0L));
+            }
+        });
+        return mirroring;
+    }
+
+    @Override
+    public List<Skipped> find(Map<TopicPartition, Long> mirroring) {
+        if (mirroring.isEmpty()) {
+            return List.of();
+        }
+        ClusterGroups source = calls.source().admin().groups();
+        LogStarts here = await(() -> calls.parts().groups().logStarts(mirroring.keySet()));
+        LogStarts there = await(() -> source.logStarts(here.starts().keySet()));
+        LogStarts kept = new RetainedRecords(calls.parts().configs()).at(source, later(here, there), calls.nowMs());
+        return lost(kept, here.starts(), mirroring);
+    }
+
+    /** Partitions that begin later here than at the source. */
+    private static Set<TopicPartition> later(LogStarts here, LogStarts there) {
+        Set<TopicPartition> later = new HashSet<>();
+        there.starts().forEach((partition, start) -> {
+            if (start < here.starts().getOrDefault(partition, 0L)) {
+                later.add(partition);
+            }
+        });
+        return later;
+    }
+
+    private List<Skipped> lost(LogStarts kept, Map<TopicPartition, Long> here, Map<TopicPartition, Long> chosen) {
+        List<Skipped> lost = new ArrayList<>();
+        kept.starts().forEach((partition, oldest) -> {
+            long start = here.getOrDefault(partition, 0L);
+            long first = Math.max(oldest, chosen.getOrDefault(partition, 0L));
+            if (first < start) {
+                lost.add(new Skipped(
+                        "partition", partition.toString(), "BEGINNING_LOST", text(partition, first, start)));
+            }
+        });
+        lost.sort(Comparator.comparing(Skipped::name));
+        return lost;
+    }
+
+    private String text(TopicPartition partition, long first, long start) {
+        String topics = calls.mirror() + " --topics " + partition.topic();
+        return "begins at offset " + start + " here, though the source has records from " + first
+                + " on that retention here would keep: this cluster lost them. To copy the topic anew: mirrorctl stop "
+                + topics
+                + "; kafka-topics.sh --delete --topic " + partition.topic() + " at this cluster; mirrorctl start "
+                + topics;
+    }
+}

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.watch;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.source.SourceAdmin;
+import io.kmirrord.daemon.sync.PresentStates;
+import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Finds topics that were stopped here, as by a failover, and that clients still write at the source. Nothing copies these
+ * records. Thread-safe; blocks.
+ */
+public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<SourceWrites.Facts> {
+    /** Of reports. */
+    public static final String SUBJECT = "writes";
+    /** Records this much younger than the stop count: clocks differ. */
+    private static final Duration MARGIN = Duration.ofMinutes(1);
+    /** The source is not asked for ever. */
+    private static final Duration WATCHED = Duration.ofDays(30);
+
+    /**
+     * Stopped topics.
+     *
+     * @param clusterId of the source, empty if it never answered
+     * @param ends first offsets that were not copied, by partition, by the time from which on records count
+     * @param topics ids by name
+     */
+    record Facts(String clusterId, Map<Long, Map<TopicPartition, Long>> ends, Map<String, UUID> topics) {}
+
+    @Override
+    public Facts read(StateView view) {
+        long now = calls.nowMs();
+        Map<String, DesiredTopic> desiredStates = view.topics(calls.mirror());
+        Map<Long, Map<TopicPartition, Long>> ends = new HashMap<>();
+        Map<String, UUID> topics = new HashMap<>();
+        PresentStates.recorded(view, calls.mirror(), desiredStates).forEach((partition, recorded) -> {
+            DesiredTopic desired = desiredStates.get(partition.topic());
+            UUID id = desired == null ? null : desired.topicId();
+            long end = end(recorded);
+            if (desired == null || id == null || end < 0 || now - desired.atMs() > WATCHED.toMillis()) {
+                return;
+            }
+            // Topics that one command stopped have one time, so that one question is enough for them.
+            ends.computeIfAbsent(desired.atMs() + MARGIN.toMillis(), time -> new HashMap<>())
+                    .put(partition, end);
+            topics.put(partition.topic(), id);
+        });
+        String clusterId = view.mirror(calls.mirror())
+                .map(RecordValue.Mirror::sourceClusterId)
+                .orElse("");
+        return new Facts(clusterId, ends, topics);
+    }
+
+    private static long end(Recorded recorded) {
+        Position position = recorded.position();
+        return recorded.state() == StateName.STOPPED && position != null ? position.lmo() : -1;
+    }
+
+    @Override
+    public List<Skipped> find(Facts facts) {
+        if (facts.ends().isEmpty()) {
+            return List.of();
+        }
+        SourceAdmin source = calls.source().anyAdmin();
+        if (!calls.source().clusterId(source).equals(facts.clusterId())) {
+            // As where clients and the mirror use one name, which leads to this cluster by now.
+            return List.of();
+        }
+        Map<String, Set<Integer>> written = written(source, facts);
+        if (written.isEmpty()) {
+            return List.of();
+        }
+        // Topics that the source has by a mirror are left out, as after a failback: their records come from elsewhere.
+        Map<String, UUID> requested = new HashMap<>(facts.topics());
+        requested.keySet().retainAll(written.keySet());
+        Set<String> mirrored = calls.source().upstream(requested).keySet();
+        return written.entrySet().stream()
+                .filter(entry -> !mirrored.contains(entry.getKey()))
+                .map(entry -> new Skipped("topic", entry.getKey(), "WRITTEN_AT_SOURCE", text(entry.getValue())))
+                .toList();
+    }
+
+    /** Partitions with younger records than the stop, by topic. */
+    private static Map<String, Set<Integer>> written(SourceAdmin source, Facts facts) {
+        Map<Long, CompletableFuture<LogStarts>> requested = new HashMap<>();
+        facts.ends().forEach((since, ends) -> requested.put(since, source.groups().logStarts(ends.keySet(), since)));
+        Map<String, Set<Integer>> written = new TreeMap<>();
+        facts.ends().forEach((since, ends) -> add(written, await(() -> requested.get(since)), ends));
+        return written;
+    }
+
+    private static void add(Map<String, Set<Integer>> written, LogStarts young, Map<TopicPartition, Long> ends) {
+        young.starts().forEach((partition, first) -> {
+            // A record that was copied has a wrong timestamp.
+            if (first >= ends.getOrDefault(partition, Long.MAX_VALUE)) {
+                written.computeIfAbsent(partition.topic(), topic -> new TreeSet<>())
+                        .add(partition.partition());
+            }
+        });
+    }
+
+    private String text(Set<Integer> partitions) {
+        return "was stopped here, and the source has records from after that, in partitions " + partitions
+                + ", which nothing copies. Move the clients that write there; if both clusters are meant to be written:"
+                + " mirrorctl delete " + calls.mirror();
+    }
+}

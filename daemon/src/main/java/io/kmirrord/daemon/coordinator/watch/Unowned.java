@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.watch;
+
+/**
+ * A partition that ought to be mirrored, or paused, and that no daemon acts for. Immutable.
+ *
+ * @param partition -1: the topic is not there at all
+ * @param text what is wrong, for operators
+ */
+public record Unowned(String mirror, String topic, int partition, Reason reason, String text) {
+
+    public enum Reason {
+        NOT_CREATED(20_000),
+        NO_LEADER(10_000),
+        /** The daemon beside the leader is dead. */
+        DAEMON_SILENT(0),
+        BRIDGE_NOT_LINKED(5_000),
+        /** The daemon beside the leader is alive and has not taken the partition up. */
+        NOT_TAKEN_UP(20_000);
+
+        private final long graceMs;
+
+        Reason(long graceMs) {
+            this.graceMs = graceMs;
+        }
+
+        /** Returns how long it must last before it is reported, since it also happens in passing. */
+        public long graceMs() {
+            return graceMs;
+        }
+    }
+
+    /** Identity of the condition while it lasts. */
+    record Key(String mirror, String topic, int partition, Reason reason) {}
+
+    Key key() {
+        return new Key(mirror, topic, partition, reason);
+    }
+}

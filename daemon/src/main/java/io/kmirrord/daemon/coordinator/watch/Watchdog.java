@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.watch;
+
+import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
+
+import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+
+import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
+
+import io.kmirrord.daemon.shard.CpuShare;
+import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches that every partition of the mirrors of this daemon has an actor until it is stopped as desired, and moves leaderships away from
+ * nodes without a working daemon. Partitions of the state topic are moved by the daemon that they move to, since a dead one has nobody
+ * who is responsible for it. Confined to the queue.
+ */
+public final class Watchdog {
+    private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
+    private static final int MOST_LINES = 20;
+
+    private final CoordinatorParts parts;
+    private final HeartbeatMonitor heartbeats;
+    private final GracePeriods gracePeriods = new GracePeriods();
+    private final LeaderMoves moves = new LeaderMoves();
+    /** Stopped topics that are not described again, since nothing becomes of them any more. */
+    private Set<WatchFacts.WatchedTopic> settled = Set.of();
+
+    private List<Unowned> unowned = List.of();
+    private Map<String, Integer> expected = Map.of();
+    private boolean checking;
+    private String problem = "";
+    private final CpuShare share = new CpuShare();
+
+    public Watchdog(CoordinatorParts parts, HeartbeatMonitor heartbeats) {
+        this.parts = parts;
+        this.heartbeats = heartbeats;
+    }
+
+    public List<Unowned> unowned() {
+        return unowned;
+    }
+
+    /** How many partitions each mirror has at the destination, stopped topics left out, as seen last. */
+    public Map<String, Integer> expected() {
+        return expected;
+    }
+
+    /** Returns the time until the next look: longer where there are thousands of partitions. */
+    public Duration pause() {
+        return share.pause(parts.timing().watch());
+    }
+
+    /** Looks once, unless the look before is still under way; {@code then} runs when it is done. */
+    public void check(Set<String> mirrors, Runnable then) {
+        if (checking) {
+            return;
+        }
+        checking = true;
+        Set<WatchFacts.WatchedTopic> known = settled;
+        parts.queue().then(parts.topic().read(view -> WatchFacts.read(view, mirrors, known)), (facts, failure) -> {
+            if (facts == null) {
+                failed(failure, then);
+                return;
+            }
+            Set<String> names = new TreeSet<>(facts.topics());
+            names.add(parts.stateTopic());
+            parts.queue().then(parts.destination().topics(names), (topics, refused) -> {
+                if (topics == null) {
+                    failed(refused, then);
+                } else {
+                    checking = false;
+                    problem = "";
+                    share.run(() -> seen(facts, topics));
+                    then.run();
+                }
+            });
+        });
+    }
+
+    private void failed(@Nullable Throwable failure, Runnable then) {
+        checking = false;
+        String text = String.valueOf(failure == null ? null : failure.getMessage());
+        if (!text.equals(problem)) {
+            LOG.warn("partitions cannot be watched: {}", text);
+            problem = text;
+        }
+        then.run();
+    }
+
+    private void seen(WatchFacts facts, Map<String, DestinationAccess.Topic> topics) {
+        long now = parts.nanos().getAsLong();
+        DestinationAccess.Topic state = topics.get(parts.stateTopic());
+        List<Unowned> found = gracePeriods.take(OwnerCheck.of(facts, topics, node -> heartbeats.of(node, now)), now);
+        log(found);
+        unowned = List.copyOf(found);
+        expected = count(facts, topics);
+        Set<WatchFacts.WatchedTopic> all = new HashSet<>(facts.settled());
+        facts.watched().stream()
+                .filter(watched -> facts.isSettled(watched, topics.get(watched.topic())))
+                .forEach(all::add);
+        settled = Set.copyOf(all);
+        List<LeaderMoves.Candidate> candidates = new ArrayList<>(ofStateTopic(state, now));
+        for (Unowned one : found) {
+            boolean atDaemon =
+                    one.reason() == Unowned.Reason.DAEMON_SILENT || one.reason() == Unowned.Reason.BRIDGE_NOT_LINKED;
+            DestinationAccess.Topic topic = topics.get(one.topic());
+            if (atDaemon && topic != null) {
+                candidates.add(new LeaderMoves.Candidate(
+                        new TopicPartition(one.topic(), one.partition()),
+                        topic.partitions().get(one.partition())));
+            }
+        }
+        move(moves.next(candidates, node -> heartbeats.of(node, now).live(), now));
+    }
+
+    private static Map<String, Integer> count(WatchFacts facts, Map<String, DestinationAccess.Topic> topics) {
+        Map<String, Integer> counts = new TreeMap<>();
+        for (WatchFacts.WatchedTopic watched : facts.watched()) {
+            if (watched.stop()) {
+                continue;
+            }
+            DestinationAccess.Topic topic = topics.get(watched.topic());
+            counts.merge(
+                    watched.mirror(), topic == null ? 0 : topic.partitions().size(), Integer::sum);
+        }
+        return counts;
+    }
+
+    private List<LeaderMoves.Candidate> ofStateTopic(DestinationAccess.@Nullable Topic topic, long now) {
+        List<LeaderMoves.Candidate> mine = new ArrayList<>();
+        if (topic != null) {
+            for (DestinationAccess.Partition partition : topic.partitions()) {
+                NodeHealth leader = partition.leader() < 0 ? null : heartbeats.of(partition.leader(), now);
+                boolean broken = leader != null
+                        && (leader.kind() == NodeHealth.Kind.SILENT || leader.kind() == NodeHealth.Kind.NOT_LINKED);
+                OptionalInt successor = LeaderMoves.successor(
+                        partition, node -> heartbeats.of(node, now).live());
+                if (broken && successor.isPresent() && successor.getAsInt() == parts.nodeId()) {
+                    mine.add(
+                            new LeaderMoves.Candidate(new TopicPartition(topic.name(), partition.number()), partition));
+                }
+            }
+        }
+        return mine;
+    }
+
+    private void move(Map<TopicPartition, List<Integer>> orders) {
+        if (orders.isEmpty()) {
+            return;
+        }
+        orders.forEach((partition, order) -> LOG.warn(
+                "leadership of {} moves to node {}: the present leader has no working daemon",
+                partition,
+                order.get(0)));
+        parts.queue().then(parts.destination().prefer(orders), (done, failure) -> {
+            if (failure != null) {
+                LOG.warn(
+                        "leaderships of {} were not moved: {}",
+                        orders.keySet(),
+                        DaemonsPrincipal.named(
+                                DaemonsPrincipal.refusal(failure, "ALTER on the cluster"), parts.writer()));
+            }
+        });
+    }
+
+    private void log(List<Unowned> now) {
+        Set<Unowned.Key> before = unowned.stream().map(Unowned::key).collect(Collectors.toSet());
+        List<Unowned> fresh =
+                now.stream().filter(one -> !before.contains(one.key())).toList();
+        fresh.stream()
+                .limit(MOST_LINES)
+                .forEach(one -> LOG.warn(
+                        "mirror {}: {}-{} has no actor: {}",
+                        one.mirror(),
+                        one.topic(),
+                        one.partition() < 0 ? "*" : one.partition(),
+                        one.text()));
+        if (fresh.size() > MOST_LINES) {
+            Map<Unowned.Reason, Integer> rest = new HashMap<>();
+            fresh.stream().skip(MOST_LINES).forEach(one -> rest.merge(one.reason(), 1, Integer::sum));
+            LOG.warn("and {} more partitions have no actor: {}", fresh.size() - MOST_LINES, rest);
+        }
+        if (!unowned.isEmpty() && now.isEmpty()) {
+            LOG.info("every partition that needs an actor has one again");
+        }
+    }
+}

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.heartbeat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.daemon.fake.FakeBridge;
+import io.kmirrord.daemon.fake.FakeStateTopic;
+import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statetopic.StateTopicException;
+import io.kmirrord.testkit.process.Poll;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class HeartbeatWriterTest {
+    private final FakeBridge bridge = new FakeBridge();
+    private final FakeStateTopic topic = new FakeStateTopic();
+    private final FakeStateTopic ofStates = new FakeStateTopic();
+    private final EventQueue queue = new EventQueue("kmirrord-coordinator");
+    private final AtomicLong clock = new AtomicLong(1_000_000);
+
+    @AfterEach
+    void close() {
+        queue.close();
+    }
+
+    private void start() {
+        new HeartbeatWriter(
+                        queue, bridge, topic, topic, ofStates, new HeartbeatWriter.Self(3, "host", "1.0"), clock::get)
+                .start();
+    }
+
+    private void awaitBeat(Predicate<RecordValue.Heartbeat> wanted) {
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> {
+                    RecordValue.Heartbeat beat =
+                            topic.ask(view -> view.heartbeats().get(3));
+                    return beat != null && wanted.test(beat);
+                }))
+                .isTrue();
+    }
+
+    private static Response.Hello hello(@Nullable String adapter, boolean fence) {
+        return new Response.Hello(
+                1, "1.0", "4.4.0", "cluster", 3, Set.of(Response.Role.BROKER), adapter, List.of(), false, fence);
+    }
+
+    @Test
+    void linkedMeansAnAdapterAndAnInstalledFence() {
+        start();
+        awaitBeat(beat -> !beat.bridgeLinked() && beat.host().equals("host"));
+        bridge.hello(hello("4.4", true));
+        awaitBeat(RecordValue.Heartbeat::bridgeLinked);
+        bridge.hello(hello("4.4", false));
+        awaitBeat(beat -> !beat.bridgeLinked());
+        bridge.hello(hello("4.4", true));
+        awaitBeat(RecordValue.Heartbeat::bridgeLinked);
+        bridge.hello(hello(null, true));
+        awaitBeat(beat -> !beat.bridgeLinked());
+    }
+
+    @Test
+    void theCountGrowsWhateverTheClockDoes() {
+        start();
+        awaitBeat(beat -> beat.beat() > 1_000_000);
+        long first = topic.ask(view -> view.heartbeats().get(3)).beat();
+        clock.addAndGet(-500_000);
+        awaitBeat(beat -> beat.beat() > first);
+        clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
+        awaitBeat(beat -> beat.beat() > first + 1);
+        assertThat(topic.writes()).hasSize(3);
+    }
+
+    @Test
+    void aDaemonIsHeardAfterARestartWithAClockThatWasSetBack() {
+        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(9_000_000, "host", "1.0", false, 9_000_000));
+        start();
+        awaitBeat(beat -> beat.beat() == 9_000_001 && beat.atMs() == 1_000_000);
+    }
+
+    @Test
+    void anotherDaemonOfTheNodeIsMetByAWriteThatTellsWhoTookOver() {
+        start();
+        awaitBeat(beat -> beat.beat() > 1_000_000);
+        assertThat(ofStates.writes()).as("its own are no news").isEmpty();
+        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(2_000_000, "host", "1.0", false, 2_000_000));
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> ofStates.writes().size() == 1))
+                .isTrue();
+    }
+
+    /** An answer was lost or late: the record is there all the same. */
+    @Test
+    void anOwnHeartbeatWhoseWriteFailedIsNotTakenForAnotherDaemon() {
+        topic.refuse(new StateTopicException(StateTopicException.Reason.TIMEOUT, "no answer"));
+        start();
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> topic.refused() > 0))
+                .isTrue();
+        topic.refuse(null);
+        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(1_000_001, "host", "1.0", false, 1_000_000));
+        clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
+        awaitBeat(beat -> beat.atMs() > 1_000_000);
+        assertThat(ofStates.writes()).isEmpty();
+    }
+
+    @Test
+    void aForgedHeartbeatIsOvertakenByTheNext() {
+        start();
+        awaitBeat(beat -> beat.beat() > 1_000_000);
+        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(90_000_000, "host", "1.0", false, 0));
+        clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
+        awaitBeat(beat -> beat.beat() == 90_000_001 && beat.atMs() > 0);
+    }
+
+    @Test
+    void aFailedWriteIsFollowedByTheNextBeat() {
+        topic.refuse(new StateTopicException(StateTopicException.Reason.LOST, "gone"));
+        start();
+        topic.refuse(null);
+        clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
+        awaitBeat(beat -> beat.atMs() >= 1_000_000 + HeartbeatWriter.INTERVAL.toMillis());
+    }
+}

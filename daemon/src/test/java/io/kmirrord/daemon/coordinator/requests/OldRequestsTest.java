@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class OldRequestsTest {
+    private static final RecordKey.Request KEY = new RecordKey.Request("m", "r-1");
+    private static final RecordKey.RequestOutcome OUTCOME = new RecordKey.RequestOutcome("m", "r-1");
+
+    private final OldRequests requests = new OldRequests();
+
+    @Test
+    void whatNobodyClearedAwayGoesOnceItExpiredLongAgo() {
+        requests.take(new StateRecord(KEY, new RecordValue.FormerRequest(5_000)), 0);
+        assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS - 1, 6_000))
+                .isEmpty();
+        assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS, 4_999))
+                .as("still waited for")
+                .isEmpty();
+        assertThat(requests.tombstones(mirror -> mirror.equals("n"), OldRequests.KEEP_NS, 6_000))
+                .as("of another daemon's mirror")
+                .isEmpty();
+        assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS, 6_000))
+                .containsExactly(new StateRecord(KEY, null));
+        requests.take(new StateRecord(KEY, null), 0);
+        assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS, 6_000))
+                .isEmpty();
+    }
+
+    @Test
+    void anOutcomeGoesWithItsRequest() {
+        requests.take(new StateRecord(KEY, new RecordValue.SyncRequest(5_000)), 0);
+        requests.take(new StateRecord(OUTCOME, new RecordValue.Outcome(true, "", 1, 0, Map.of())), 0);
+        assertThat(requests.tombstones(mirror -> true, 0, 0)).isEmpty();
+        requests.take(new StateRecord(KEY, null), 0);
+        assertThat(requests.tombstones(mirror -> true, 0, 0)).containsExactly(new StateRecord(OUTCOME, null));
+    }
+}

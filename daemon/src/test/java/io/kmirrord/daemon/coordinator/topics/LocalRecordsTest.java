@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.Memory;
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SourcePosition;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.testkit.process.Poll;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Records that clients wrote here are cut by no start before somebody agreed to that. */
+final class LocalRecordsTest {
+    private static final UUID A = new UUID(1, 1);
+    /** Of a stop. */
+    private static final int E = 1 << 20;
+
+    private final CoordinatorFixture site = new CoordinatorFixture();
+
+    @BeforeEach
+    void aTopicIsHereAlready() {
+        site.destination.nodes(Set.of(1), Set.of(1));
+        site.states.mirror("m", null, List.of("a"), List.of());
+        site.source.topic("a", A, 3, 7);
+        site.destination.topic("a", A, 2);
+        site.start();
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    private RecordValue.Outcome ask(String id, RecordValue request) {
+        site.topic.put(new RecordKey.Request("m", id), request);
+        RecordKey key = new RecordKey.RequestOutcome("m", id);
+        assertThat(Poll.until(
+                        Duration.ofSeconds(20),
+                        () -> site.topic.ask(view -> view.get(key).isPresent())))
+                .isTrue();
+        return (RecordValue.Outcome)
+                Objects.requireNonNull(site.topic.ask(view -> view.get(key).orElse(null)));
+    }
+
+    private RecordValue.StartRequest start(long confirmedLoss) {
+        return new RecordValue.StartRequest(
+                List.of("a"),
+                List.of(),
+                7,
+                false,
+                false,
+                confirmedLoss,
+                RecordValue.StartRequest.EARLIEST,
+                site.clock.get() + 60_000);
+    }
+
+    private boolean isStarted() {
+        return site.topic.ask(view -> view.desired("m", "a")).isPresent();
+    }
+
+    @Test
+    void aStartThatWouldCutThemIsRefusedUntilTheirNumberIsConfirmed() {
+        site.source.position(new SourcePosition.Known(5, 1_000, 0));
+        site.destination.write("a", 0, 1_200);
+        RecordValue.Outcome refused = ask("s1", start(0));
+        assertThat(refused.done()).isFalse();
+        assertThat(refused.message()).contains("200 records in 1 partitions", "--confirm-loss 200");
+        assertThat(refused.details())
+                .containsEntry("code", "LOCAL_RECORDS")
+                .containsEntry("would cut a-0", "200 records, about 2000 bytes, newest 1970-01-01T00:00:01Z");
+        RecordValue.Outcome shown = ask("s2", new RecordValue.StartPreview(start(0), site.clock.get() + 60_000));
+        assertThat(shown.done()).isTrue();
+        assertThat(shown.details()).containsOnlyKeys("would cut a-0");
+        site.destination.write("a", 0, 1_201);
+        assertThat(ask("s3", start(200)).done())
+                .as("one more was written since")
+                .isFalse();
+        assertThat(isStarted()).isFalse();
+        assertThat(site.bridge.requests(Request.ReserveProducerIds.class))
+                .as("what a refused start changed")
+                .isEmpty();
+        assertThat(ask("s4", start(201)).done()).isTrue();
+        RecordValue.MirrorTopic desired = site.topic.ask(view -> view.records().stream()
+                .map(record -> record.value())
+                .filter(RecordValue.MirrorTopic.class::isInstance)
+                .map(RecordValue.MirrorTopic.class::cast)
+                .findFirst()
+                .orElseThrow());
+        assertThat(desired.desired()).isEqualTo(Desired.MIRRORING);
+        assertThat(desired.confirmCut()).isTrue();
+        assertThat(desired.seenEnds()).isEqualTo(Map.of(0, 1_201L, 1, 0L));
+    }
+
+    @Test
+    void aPreviewStartsNothingWhereNothingWouldBeCut() {
+        RecordValue.Outcome shown = ask("s1", new RecordValue.StartPreview(start(0), site.clock.get() + 60_000));
+        assertThat(shown.message()).isEqualTo("would start a; nothing that was written here is cut");
+        assertThat(isStarted()).isFalse();
+        assertThat(ask("s2", start(0)).done()).isTrue();
+    }
+
+    /** A source that cannot tell what it has leaves the question to the partition, which sees the logs. */
+    @Test
+    void whatNobodyCouldSeeNobodyAgreedTo() {
+        site.source.position(new SourcePosition.ReverseNotStopped("back", "MIRRORING"));
+        site.destination.write("a", 1, 10);
+        assertThat(ask("s1", start(0)).done()).isTrue();
+        assertThat(site.topic.ask(view -> view.desired("m", "a")).orElseThrow().seenEnds())
+                .isEqualTo(Map.of(0, 0L, 1, 0L));
+    }
+
+    private static Recorded stopped(long mark) {
+        return new Recorded(
+                new EffectId(4, E, 9),
+                StateName.STOPPED,
+                "",
+                StateName.STOPPED,
+                Memory.beginning(null),
+                -1,
+                new Position("source", 5, mark, E, 0),
+                E,
+                mark,
+                null,
+                0,
+                -1,
+                0);
+    }
+
+    @Test
+    void whatWasWrittenHereBeginsAtTheLaterOfBothStops() {
+        SourcePosition absent = new SourcePosition.Absent();
+        assertThat(LocalRecords.from(null, absent)).as("never a mirror").isZero();
+        assertThat(LocalRecords.from(stopped(100), absent))
+                .as("after a failover")
+                .isEqualTo(101);
+        assertThat(LocalRecords.from(null, new SourcePosition.Known(5, 60, 0)))
+                .as("the former source")
+                .isEqualTo(60);
+        assertThat(LocalRecords.from(stopped(100), new SourcePosition.Known(E, 300, 0)))
+                .as("the source mirrored from here after that stop")
+                .isEqualTo(300);
+        assertThat(LocalRecords.from(stopped(100), new SourcePosition.Known(5, 60, 0)))
+                .as("and before it")
+                .isEqualTo(101);
+    }
+}

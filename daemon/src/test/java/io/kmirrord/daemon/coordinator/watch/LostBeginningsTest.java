@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.watch;
+
+import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.testkit.process.Poll;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A copy that lost its beginning is reported by name, one that retention shortened is not. */
+final class LostBeginningsTest {
+    private static final UUID A = new UUID(1, 1);
+    private static final TopicPartition LOST = new TopicPartition("a", 0);
+    private static final TopicPartition EXPIRED = new TopicPartition("a", 1);
+
+    private final CoordinatorFixture site = new CoordinatorFixture();
+
+    @BeforeEach
+    void mirrored() {
+        site.destination.nodes(Set.of(1), Set.of(1));
+        site.states.mirror("m", "source", List.of("a"), List.of());
+        site.source.topic("a", A, 3, 3);
+        site.destination.topic("a", A, 2);
+        site.states.desired("m", "a", A, 7, 0, Desired.MIRRORING);
+        for (TopicPartition partition : List.of(LOST, EXPIRED)) {
+            site.states.state("m", "a", A, partition.partition(), 7, StateName.MIRRORING);
+            site.source.admin().fake().log(partition, 10, 100);
+            site.groups.log(partition, 50, 100);
+        }
+        site.source.admin().fake().young(LOST, 20);
+        site.source.admin().fake().young(EXPIRED, 60);
+        site.coordinator.start();
+        site.queue.post(() -> site.coordinator.led(Set.of(StatePartitions.of("m"))));
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    private List<RecordValue.Skipped> reported() {
+        return site.topic.ask(view -> view.syncReports("m").entrySet().stream()
+                .filter(report -> report.getKey().subject().equals(LostBeginnings.SUBJECT))
+                .flatMap(report -> report.getValue().skipped().stream())
+                .toList());
+    }
+
+    @Test
+    void aCopyThatLostItsBeginningIsReportedWithWhatCopiesItAnew() {
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> !reported().isEmpty()))
+                .isTrue();
+        assertThat(reported()).singleElement().satisfies(one -> {
+            assertThat(one.name()).isEqualTo("a-0");
+            assertThat(one.reason()).isEqualTo("BEGINNING_LOST");
+            assertThat(one.text())
+                    .contains("begins at offset 50 here", "records from 20 on", "mirrorctl start m --topics a");
+        });
+        site.groups.log(LOST, 10, 100);
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> reported().isEmpty()))
+                .as("copied anew")
+                .isTrue();
+    }
+
+    @Test
+    void aCopyThatAnOperatorLetBeginLaterHasLostNothing() {
+        site.topic.put(
+                new RecordKey.MirrorTopic("m", "a", 7, 1, "later"),
+                new RecordValue.MirrorTopic(
+                        A, Desired.MIRRORING, false, false, Map.of(), Map.of(LOST.partition(), 50L), 1));
+        site.states.state("m", "a", A, 2, 7, StateName.MIRRORING);
+        TopicPartition other = new TopicPartition("a", 2);
+        site.source.admin().fake().log(other, 10, 100);
+        site.source.admin().fake().young(other, 20);
+        site.groups.log(other, 50, 100);
+        assertThat(Poll.until(
+                        Duration.ofSeconds(10),
+                        () -> reported().stream()
+                                .map(RecordValue.Skipped::name)
+                                .toList()
+                                .equals(List.of("a-2"))))
+                .as("%s", reported())
+                .isTrue();
+    }
+}
