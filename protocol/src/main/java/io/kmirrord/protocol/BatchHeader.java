@@ -8,7 +8,7 @@ package io.kmirrord.protocol;
  * 21 attributes 2 | 23 lastOffsetDelta 4 | 27 baseTimestamp 8 | 35 maxTimestamp 8 | 43 producerId 8 |
  * 51 producerEpoch 2 | 53 baseSequence 4 | 57 recordCount 4
  * </pre>
- * The checksum covers byte 21 and up: <b>the leader epoch is not covered</b> (F18).
+ * The checksum covers byte 21 and up: <b>the leader epoch is not covered</b> (hazards.md#corrupt-leader-epoch).
  *
  * @param position of the batch in the buffer, relative to its reader index
  * @param sizeInBytes of the whole batch

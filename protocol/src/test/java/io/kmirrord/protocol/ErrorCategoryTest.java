@@ -31,7 +31,7 @@ final class ErrorCategoryTest {
     }
 
     @Test
-    void f10OutOfRangeIsTheCallersDecision() {
+    void outOfRangeIsTheCallersDecision() {
         assertThat(ErrorCategory.of(Errors.OFFSET_OUT_OF_RANGE)).isEqualTo(ErrorCategory.POSITION);
     }
 }

@@ -53,7 +53,7 @@ final class RecordBatchesTest {
     }
 
     @Test
-    void f18TheChecksumCoversTheRecordsButNotTheLeaderEpoch() {
+    void theChecksumCoversTheRecordsButNotTheLeaderEpoch() {
         ByteBuf buffer = batches(3);
         buffer.setByte(13, 0x5f);
         BatchHeader flipped = RecordBatches.headers(buffer).get(0);

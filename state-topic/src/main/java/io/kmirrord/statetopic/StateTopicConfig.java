@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * @param progressTopic name of the progress topic
  * @param timeout of opening, of a read to the end and of a plain write
  * @param memory folder in which the id of the topic is remembered, so that another one of its name is refused after a
- *     restart too (N3); empty for who does not act on what is in it
+ *     restart too (hazards.md#lost-state-topic); empty for who does not act on what is in it
  */
 public record StateTopicConfig(
         Map<String, Object> clientProperties,

@@ -15,13 +15,13 @@ public final class StateTopicException extends RuntimeException {
         FOREIGN_FORMAT,
         /** Partition count or cleanup policy is wrong. */
         WRONG_SETTINGS,
-        /** The cluster mirrors natively: the topic's name belongs to its brokers (R10). */
+        /** The cluster mirrors natively: the topic's name belongs to its brokers (hazards.md#native-mirroring). */
         NATIVE_MIRRORING,
         /** The cluster does not let the client in: TLS, a certificate, user or password. */
         LOGIN_REFUSED,
         /** A permission is missing. */
         NOT_AUTHORIZED,
-        /** The topic was deleted, replaced, or records vanished from it (F11, N3). For good. */
+        /** The topic was deleted, replaced, or records vanished from it (hazards.md#state-topic-rollback, hazards.md#lost-state-topic). For good. */
         LOST,
         /** A newer writer of the same node took over. For good. */
         FENCED,

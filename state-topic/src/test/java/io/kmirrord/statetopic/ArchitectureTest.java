@@ -9,7 +9,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** Limits the dependencies of this module, design section 4: mirrorctl and the daemons stand on it. */
+/** Limits the dependencies of this module: mirrorctl and the daemons stand on it. */
 @AnalyzeClasses(packages = "io.kmirrord.statetopic", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
 

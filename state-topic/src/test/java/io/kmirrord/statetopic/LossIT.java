@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The topic is deleted, replaced, rolled back: whoever acts on it stops (F11, N3). */
+/** The topic is deleted, replaced, rolled back: whoever acts on it stops (hazards.md#state-topic-rollback, hazards.md#lost-state-topic). */
 final class LossIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();
@@ -69,7 +69,7 @@ final class LossIT {
     }
 
     @Test
-    void n3ADeletedTopicIsLost() {
+    void aDeletedTopicIsLost() {
         StateTopicConfig config = SHARED.config("deleted");
         Told told = new Told();
         try (StateTopic topic = SHARED.open(config);
@@ -82,7 +82,7 @@ final class LossIT {
     }
 
     @Test
-    void n3ATopicThatWasReplacedByAnotherOfItsNameIsLost() {
+    void aTopicThatWasReplacedByAnotherOfItsNameIsLost() {
         StateTopicConfig config = SHARED.config("replaced");
         Told told = new Told();
         try (StateTopic topic = SHARED.open(config);
@@ -103,7 +103,7 @@ final class LossIT {
     }
 
     @Test
-    void n3ATopicMadeAnewIsRefusedAfterARestartUntilAnExportWasImported(@TempDir Path memory) throws IOException {
+    void aTopicMadeAnewIsRefusedAfterARestartUntilAnExportWasImported(@TempDir Path memory) throws IOException {
         StateTopicConfig config = SHARED.config("anew");
         StateTopicConfig remembering = config.withMemory(memory);
         StringWriter export = new StringWriter();
@@ -137,7 +137,7 @@ final class LossIT {
     }
 
     @Test
-    void f11RecordsDeletedByHandAreALoss() {
+    void recordsDeletedByHandAreALoss() {
         StateTopicConfig config = SHARED.config("trimmed");
         Told told = new Told();
         try (StateTopic topic = SHARED.open(config);
@@ -163,7 +163,7 @@ final class LossIT {
 
     /** One replica, whose disk is lost: its leader comes back with an empty log. */
     @Test
-    void f11ARolledBackPartitionIsLost() throws IOException {
+    void aRolledBackPartitionIsLost() throws IOException {
         StateTopicConfig config = SHARED.config("rolled-back");
         KafkaNode owner = SHARED.cluster().node(3);
         SHARED.create(new NewTopic(

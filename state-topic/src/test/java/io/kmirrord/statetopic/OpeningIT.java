@@ -87,7 +87,7 @@ final class OpeningIT {
     }
 
     @Test
-    void f11ATopicOfASmallerClusterGetsMoreReplicas() {
+    void aTopicOfASmallerClusterGetsMoreReplicas() {
         StateTopicConfig config = SHARED.config("small");
         SHARED.create(config.stateTopic(), 50, 1, Map.of("cleanup.policy", "compact", "min.insync.replicas", "2"));
         try (StateTopic topic = SHARED.open(config);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two writers of one node: the later one wins, whatever the earlier one still has under way (F1). */
+/** Two writers of one node: the later one wins, whatever the earlier one still has under way (hazards.md#late-state-writes). */
 final class RacingIT {
     private static final int NODE = 7;
 
@@ -44,7 +44,7 @@ final class RacingIT {
 
     /** Stopped as a whole (SIGSTOP) with a transaction open, and going on when another has its place. */
     @Test
-    void f1AWriterThatWasStoppedAndGoesOnLaterIsFencedAndWritesNothingMore() {
+    void aWriterThatWasStoppedAndGoesOnLaterIsFencedAndWritesNothingMore() {
         StateTopicConfig config = SHARED.config("stopped");
         try (StateTopic topic = SHARED.open(config);
                 WriterProcess older = new WriterProcess(config, NODE, dir)) {
@@ -69,7 +69,7 @@ final class RacingIT {
     }
 
     @Test
-    void f1OfTwoWritersOfOneNodeTheOlderIsFencedAndWhatItHadPendingDoesNotLand() {
+    void ofTwoWritersOfOneNodeTheOlderIsFencedAndWhatItHadPendingDoesNotLand() {
         StateTopicConfig config = SHARED.config("race");
         try (StateTopic topic = SHARED.open(config);
                 StateWriter older = StateClients.transactionalWriter(config, topic, 7);

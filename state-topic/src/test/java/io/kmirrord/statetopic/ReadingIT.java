@@ -130,7 +130,7 @@ final class ReadingIT {
     }
 
     @Test
-    void f1ForcedCompactionChangesNothing() {
+    void forcedCompactionChangesNothing() {
         StateTopicConfig config = SHARED.config("compacted");
         SHARED.create(
                 config.stateTopic(),

@@ -40,7 +40,7 @@ final class StateTopicConfigTest {
     }
 
     @Test
-    void r7SecretsAreNeverPrinted() {
+    void secretsAreNeverPrinted() {
         Map<String, Object> properties =
                 Map.of("bootstrap.servers", "a:9092", "sasl.jaas.config", "password=\"hunter2\"");
         assertThat(StateTopicConfig.of(properties).toString())

@@ -20,7 +20,7 @@ public sealed interface Alignment {
      * @param sourceLogStart first offset of the source, -1 if not asked
      * @param sourceLogEnd its high watermark, -1 if not asked
      * @param recovery the log was a copy until the source changed
-     * @param fullCopy copy anew though nothing parts (F20)
+     * @param fullCopy copy anew though nothing parts (hazards.md#missed-tombstones)
      */
     record Base(
             SourcePosition position,

@@ -122,7 +122,7 @@ final class Entry {
         Stopping next = new Stopping(
                 from.core().next(), StoppingStep.REMOVING_FETCHER, from.position(), from.stopEpoch(), from.mark());
         EffectId id = next.core().effectId();
-        // An untouched partition still has its own transactions: their markers must be appended until it opens (F8).
+        // An untouched partition still has its own transactions: their markers must be appended until it opens (hazards.md#markers-at-a-fence).
         FencePhase phase = next.core().memory().touch() == Touch.UNTOUCHED ? FencePhase.PREPARING : FencePhase.STOPPING;
         return Step.move(
                 next, reason, persist(next, now), new Effect.StopFetcher(id), new Effect.PutFence(id, phase, true));

@@ -4,7 +4,7 @@ package io.kmirrord.statemachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on the committed offset of one consumer group in one partition of the destination (design section 9, I5, F19). Pure.
+ * Decides on the committed offset of one consumer group in one partition of the destination (I5, hazards.md#stale-group-offsets). Pure.
  *
  * <p>{@link #decide} is a round of the mirror-level owner. The decision holds only under the producer epoch of the
  * mirror's transactional id: first InitProducerId, then read the state topic to its end, then decide, then commit. A
@@ -124,7 +124,7 @@ public sealed interface GroupOffset {
     /**
      * Decides what a stop commits after it has fenced the owner and before it opens the partition: an offset that the
      * log no longer reaches, or that lies above a cut that no round has followed, would skip the first local records
-     * (F19a); one below the log would skip all of it where consumers begin at the end then, or fail.
+     * (hazards.md#stale-group-offsets); one below the log would skip all of it where consumers begin at the end then, or fail.
      */
     static GroupOffset beforeOpening(Situation now) {
         if (now.state() != StateName.STOPPING) {

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Reacts to tombstones that the source removed before they were copied: by a pause, an outage, or a copy that takes longer than
- * they last (F20). Nothing from there on was appended yet.
+ * they last (hazards.md#missed-tombstones). Nothing from there on was appended yet.
  */
 public final class LongPause {
     private LongPause() {}

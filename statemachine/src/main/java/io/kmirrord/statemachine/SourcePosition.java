@@ -24,7 +24,7 @@ public sealed interface SourcePosition {
         }
     }
 
-    /** Anything that is not an answer. Never treated as absent (R11). */
+    /** Anything that is not an answer. Never treated as absent (hazards.md#full-copy-after-a-drill). */
     record Unreadable(String detail) implements SourcePosition {}
 
     /** The source mirrors this topic from us, directly or through others. */

@@ -5,7 +5,7 @@ package io.kmirrord.statemachine;
 public enum StoppingStep {
     /** Step 1: no fetcher, no token; the fence says STOPPING and holds E. */
     REMOVING_FETCHER,
-    /** Step 2: HW = LEO (R5). */
+    /** Step 2: HW = LEO (hazards.md#unreplicated-stop-position). */
     AWAITING_HIGH_WATERMARK,
     /** Steps 3 and 4: LME and LMO are persisted, then the DLE is raised to E. Ends with the leadership it makes. */
     RAISING_EPOCH,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/** Comparison of the last local batch with the source's by CRC (F15). */
+/** Comparison of the last local batch with the source's by CRC (hazards.md#diverged-log-end). */
 public enum Tail {
     EQUAL,
     DIFFERENT,

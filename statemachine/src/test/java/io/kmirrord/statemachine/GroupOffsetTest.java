@@ -101,12 +101,12 @@ final class GroupOffsetTest {
     }
 
     @Test
-    void f19TheFirstSyncOfAGenerationGoesBack() {
+    void theFirstSyncOfAGenerationGoesBack() {
         assertThat(sync(60, 70, FIRST)).isEqualTo(new Commit(60, true));
     }
 
     @Test
-    void f19AnOffsetAboveACutGoesBackToTheSources() {
+    void anOffsetAboveACutGoesBackToTheSources() {
         assertThat(GroupOffset.decide(situation(60, 70, 60, 40))).isEqualTo(new Commit(60, true));
         assertThat(GroupOffset.decide(situation(60, 70, 60, 70)))
                 .as("the cut is not below it")
@@ -114,13 +114,13 @@ final class GroupOffsetTest {
     }
 
     @Test
-    void f19AGroupThatExistsOnlyHereGoesBackToTheCut() {
+    void aGroupThatExistsOnlyHereGoesBackToTheCut() {
         assertThat(GroupOffset.decide(situation(-1, 70, FIRST, 40))).isEqualTo(new Commit(40, false));
         assertThat(GroupOffset.decide(situation(-1, 40, FIRST, 40))).isEqualTo(leave(Reason.NOT_AT_SOURCE));
     }
 
     @Test
-    void f19BeforeOpeningNothingLiesAboveTheLogOrAnUnfollowedCut() {
+    void beforeOpeningNothingLiesAboveTheLogOrAnUnfollowedCut() {
         assertThat(GroupOffset.beforeOpening(in(STOPPING, false, 81, NO_CUT))).isEqualTo(new Commit(80, false));
         assertThat(GroupOffset.beforeOpening(in(STOPPING, false, 70, 40))).isEqualTo(new Commit(40, false));
         assertThat(GroupOffset.beforeOpening(in(STOPPING, false, 70, 5))).isEqualTo(new Commit(10, false));

@@ -52,7 +52,7 @@ final class MirroringTest {
     }
 
     @Test
-    void f10ASourceThatLostItsDataTouchesNothing() {
+    void aSourceThatLostItsDataTouchesNothing() {
         Walk off = Walk.mirroring().result(id -> new Event.SourceDiverged(id, Divergence.SHORTER, "ends at 0"));
         assertThat(failed(off).failure().code()).isEqualTo(FailureCode.SOURCE_LOST_DATA);
         assertThat(failed(off).nextRetryMs()).isEqualTo(-1);
@@ -94,7 +94,7 @@ final class MirroringTest {
     }
 
     @Test
-    void f18AnEpochFromBytesAloneIsCorruption() {
+    void anEpochFromBytesAloneIsCorruption() {
         Walk walk = Walk.mirroring().fail(FailureCode.CORRUPT_EPOCH);
         assertThat(failed(walk).nextRetryMs()).isPositive();
         assertThat(walk.last().effects()).noneMatch(Effect.RaiseEpoch.class::isInstance);

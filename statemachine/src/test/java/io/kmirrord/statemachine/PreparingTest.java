@@ -35,7 +35,7 @@ final class PreparingTest {
     }
 
     @Test
-    void r11UnreadableIsNeverAbsent() {
+    void unreadableIsNeverAbsent() {
         Walk walk = new Walk().lead(20, START).position(new SourcePosition.Unreadable("not authorized"), 5);
         assertThat(failure(walk)).isEqualTo(FailureCode.POSITION_UNREADABLE);
         assertThat(((Failed) walk.state()).nextRetryMs()).isPositive();
@@ -146,7 +146,7 @@ final class PreparingTest {
     }
 
     @Test
-    void f2ASuccessorRepeatsACutThatIsNotKnownToHaveReachedEveryReplica() {
+    void aSuccessorRepeatsACutThatIsNotKnownToHaveReachedEveryReplica() {
         Walk first = new Walk()
                 .lead(3, START)
                 .position(new SourcePosition.Known(2, 6, 0), 2)
@@ -168,7 +168,7 @@ final class PreparingTest {
     }
 
     @Test
-    void r11ADrillCutsAtItsOwnLastStopAgainstTheSameSource() {
+    void aDrillCutsAtItsOwnLastStopAgainstTheSameSource() {
         Walk walk = Walk.stopped().request(desired(2, 0, Desired.MIRRORING));
         walk.position(new SourcePosition.Absent(), 5)
                 .fenced()
@@ -188,7 +188,7 @@ final class PreparingTest {
     }
 
     @Test
-    void f11AFenceThatSaysStoppedIsStrongerThanAStateTopicThatForgotIt() {
+    void aFenceThatSaysStoppedIsStrongerThanAStateTopicThatForgotIt() {
         FenceSeen open = new FenceSeen(1, FencePhase.STOPPED, E);
         Walk nothing = new Walk().lead(E + 1, START, Walk.SETTINGS, null, open);
         assertThat(failure(nothing)).isEqualTo(FailureCode.STATE_ROLLED_BACK);
@@ -200,7 +200,7 @@ final class PreparingTest {
     }
 
     @Test
-    void f15AnotherLastBatchIsRefused() {
+    void anotherLastBatchIsRefused() {
         Walk walk = new Walk()
                 .lead(20, START)
                 .position(new SourcePosition.Known(5, 60, 0), 5)
@@ -222,7 +222,7 @@ final class PreparingTest {
     }
 
     @Test
-    void f15AnotherLastBatchIsCopiedAnewWhereTheLogMayBeOverwritten() {
+    void anotherLastBatchIsCopiedAnewWhereTheLogMayBeOverwritten() {
         Walk walk = describedThatMayBeOverwritten()
                 .result(id -> new Event.EpochAnswered(id, 5, 90))
                 .tail(Tail.DIFFERENT);
@@ -308,7 +308,7 @@ final class PreparingTest {
     }
 
     @Test
-    void f16AReplicaMayHoldMoreThanALeaderWithNothingToCut() {
+    void aReplicaMayHoldMoreThanALeaderWithNothingToCut() {
         LocalLog open = new LocalLog(0, 0, 0, List.of(), false, true, List.of());
         Walk walk = new Walk()
                 .lead(20, START)

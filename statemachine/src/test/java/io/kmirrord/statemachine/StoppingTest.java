@@ -57,7 +57,7 @@ final class StoppingTest {
     }
 
     @Test
-    void r5PositionIsRecordedOnlyAfterTheHighWatermarkReachedTheEnd() {
+    void positionIsRecordedOnlyAfterTheHighWatermarkReachedTheEnd() {
         Walk walk = Walk.stopping().result(id -> new Event.FencePut(id, E));
         assertThat(walk.recorded().position()).isNull();
         walk.result(id -> new Event.HighWatermarkReached(id, 60, 5));
@@ -66,7 +66,7 @@ final class StoppingTest {
     }
 
     @Test
-    void f15TheFirstPositionOfAGenerationIsKeptByEverySuccessor() {
+    void theFirstPositionOfAGenerationIsKeptByEverySuccessor() {
         Walk first = Walk.stopping()
                 .result(id -> new Event.FencePut(id, E))
                 .result(id -> new Event.HighWatermarkReached(id, 60, 5));
@@ -79,7 +79,7 @@ final class StoppingTest {
     }
 
     @Test
-    void f15AnEmptyLogStopsWithoutAnEpochButWithItsOffset() {
+    void anEmptyLogStopsWithoutAnEpochButWithItsOffset() {
         Walk walk = Walk.stopping()
                 .result(id -> new Event.FencePut(id, E))
                 .result(id -> new Event.HighWatermarkReached(id, 40, -1));
@@ -89,7 +89,7 @@ final class StoppingTest {
     }
 
     @Test
-    void f8AStopBeforeTheCutLeavesLocalTransactionsToTheirCoordinators() {
+    void aStopBeforeTheCutLeavesLocalTransactionsToTheirCoordinators() {
         Walk walk = new Walk().lead(E + 1, desired(1, 0, Desired.MIRRORING)).request(desired(1, 1, Desired.STOPPED));
         assertThat(walk.last().effects()).contains(new Effect.PutFence(walk.id(), FencePhase.PREPARING, true));
         walk.result(id -> new Event.FencePut(id, E)).result(id -> new Event.HighWatermarkReached(id, 40, 7));

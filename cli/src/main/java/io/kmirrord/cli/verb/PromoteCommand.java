@@ -14,7 +14,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Stops once the destination has everything (N11). */
+/** Stops once the destination has everything (hazards.md#early-promotion). */
 @Command(
         name = "promote",
         description = {

@@ -92,8 +92,8 @@ final class FailoverCommandTest {
     }
 
     @Test
-    @DisplayName("R6: what has a leader is stopped, and the rest is listed")
-    void r6StopsWhatHasALeader() {
+    @DisplayName("Degraded destination: what has a leader is stopped, and the rest is listed")
+    void stopsWhatHasALeader() {
         cluster.topics.put("orders", Samples.facts("orders", 1, -1));
         stopsWhatHasAState();
         var run = cluster.run("failover", "west", "--degraded");

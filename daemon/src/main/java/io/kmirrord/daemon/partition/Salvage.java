@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves what a cut removes, as it lies in the log, before the cut: whole or not at all (F26). Thread-safe; files are
+ * Saves what a cut removes, as it lies in the log, before the cut: whole or not at all (hazards.md#incomplete-salvage). Thread-safe; files are
  * written on the executor.
  */
 final class Salvage {

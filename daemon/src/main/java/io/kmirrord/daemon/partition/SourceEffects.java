@@ -192,7 +192,7 @@ final class SourceEffects {
         return ours != null && ours.baseOffset() >= end ? Tail.ABSENT : compared.tail();
     }
 
-    /** The last local batch against the source's at the same offset (F15). */
+    /** The last local batch against the source's at the same offset (hazards.md#diverged-log-end). */
     CompletableFuture<LastBatch> lastBatch(MirrorPartition partition) {
         return local.describe(partition.bridgeId()).thenCompose(log -> compareAt(partition, log, log.logEndOffset() - 1));
     }

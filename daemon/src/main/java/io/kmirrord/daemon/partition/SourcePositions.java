@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the source's own state topic: where it stopped to mirror from us, and by which mirrors it has its topics. Only what
- * its metadata denies is absent; whatever cannot be read is {@link SourcePosition.Unreadable} (R11). Thread-safe.
+ * its metadata denies is absent; whatever cannot be read is {@link SourcePosition.Unreadable} (hazards.md#full-copy-after-a-drill). Thread-safe.
  */
 final class SourcePositions implements AutoCloseable {
     /** Unused for that long at least: one reader serves all partitions that prepare together. */

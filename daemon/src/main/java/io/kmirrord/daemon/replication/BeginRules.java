@@ -57,7 +57,7 @@ final class BeginRules {
                 new Copying(head, Progress.start(log)), "goes on at offset " + log.end(), CopyRules.fetch(head, log));
     }
 
-    /** Epoch and end must both fit: the end alone may belong to a lower epoch (F15). */
+    /** Epoch and end must both fit: the end alone may belong to a lower epoch (hazards.md#diverged-log-end). */
     private CopyStep tailChecked(Beginning state, CopyEvent.TailChecked tail) {
         LogEnd log = state.log();
         if (tail.epoch() == log.lastEpoch() && tail.endOffset() >= log.end()) {

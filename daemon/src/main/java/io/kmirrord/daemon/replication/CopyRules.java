@@ -85,7 +85,7 @@ final class CopyRules {
                     random);
         }
         if (batches.highestEpoch() > sourceEpoch) {
-            // No checksum covers the epoch of a batch: believed only when metadata confirms it (F18).
+            // No checksum covers the epoch of a batch: believed only when metadata confirms it (hazards.md#corrupt-leader-epoch).
             return recovery.doubt(
                     head,
                     FailureCode.CORRUPT_EPOCH,

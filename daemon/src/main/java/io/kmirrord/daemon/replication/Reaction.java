@@ -18,7 +18,7 @@ public enum Reaction {
     DOUBT,
     /** Begin again: at once the first time, then as WAIT. */
     AGAIN,
-    /** Ask the source where its log starts and ends: never a reason to empty a copy (F10). */
+    /** Ask the source where its log starts and ends: never a reason to empty a copy (hazards.md#source-data-loss). */
     OFFSETS,
     /** Reported: repeating cannot help. */
     FAIL;

@@ -46,12 +46,12 @@ public final class CoordinatorFixture implements AutoCloseable {
             new FakeController(created -> destination.topic(created.name(), created.topicId(), created.partitions()));
     public final MirrorCoordinator coordinator;
 
-    CoordinatorFixture() {
+    public CoordinatorFixture() {
         this(Duration.ofMillis(50));
     }
 
     /** @param discovery how often it looks for new topics */
-    CoordinatorFixture(Duration discovery) {
+    public CoordinatorFixture(Duration discovery) {
         bridge.rule(controller::answer);
         coordinator = new MirrorCoordinator(parts(discovery));
     }

@@ -218,8 +218,8 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    @DisplayName("F9: nothing is written before producer ids are reserved and every broker is drained")
-    void f9ProducerIdsComeFirst() {
+    @DisplayName("Producer id collision: nothing is written before producer ids are reserved and every broker is drained")
+    void producerIdsComeFirst() {
         lead();
         start("s1", 7, "a");
         await(() -> retries().size() == 1);
@@ -247,8 +247,8 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    @DisplayName("F9: ids that were reserved higher are kept, those in the source's range are left")
-    void f9APresentIdIsJudged() {
+    @DisplayName("Producer id collision: ids that were reserved higher are kept, those in the source's range are left")
+    void aPresentIdIsJudged() {
         long higher = RANGE.base() + (3L << 40) + 7;
         controller.nextProducerId(higher);
         lead();
@@ -295,7 +295,7 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    void n4TheMissingNodeIsNamed() {
+    void theMissingNodeIsNamed() {
         hearOnly(1);
         controller.unguarded(Map.of(101, "no bridge"));
         lead();

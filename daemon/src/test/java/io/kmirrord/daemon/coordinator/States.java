@@ -26,7 +26,7 @@ public final class States {
         this.topic = topic;
     }
 
-    void mirror(String name, @Nullable String clusterId, List<String> includes, List<String> excludes) {
+    public void mirror(String name, @Nullable String clusterId, List<String> includes, List<String> excludes) {
         mirror(name, 1, clusterId, Map.of(), includes, excludes);
     }
 

@@ -76,8 +76,8 @@ final class ReverseMirrorsTest {
 
     @Test
     @DisplayName(
-            "F15: of several mirrors that stopped, the last one knows what is common, not the first of the alphabet")
-    void f15TheLastStopCounts() {
+            "Diverged log end: of several mirrors that stopped, the last one knows what is common, not the first of the alphabet")
+    void theLastStopCounts() {
         mirror("a-first", US, Desired.STOPPED, 2);
         state("a-first", 2, StateName.STOPPED, stop(4, 100));
         mirror("b-later", US, Desired.STOPPED, 9);

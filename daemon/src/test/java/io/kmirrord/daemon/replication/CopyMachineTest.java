@@ -129,8 +129,8 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("F15: the end offset of a lower epoch is no common tail")
-    void f15EpochAndEndMustBothFit() {
+    @DisplayName("Diverged log end: the end offset of a lower epoch is no common tail")
+    void epochAndEndMustBothFit() {
         surround(SOURCE);
         begun(0, 100, 100, 4);
         play(new CopyEvent.TailChecked(attempt(), 3, 100, Tail.ABSENT));
@@ -206,8 +206,8 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("R2: nothing is opened while DLE is not strictly above SLE")
-    void r2WaitsForAHigherLeaderEpoch() {
+    @DisplayName("Missing agent: nothing is opened while DLE is not strictly above SLE")
+    void waitsForAHigherLeaderEpoch() {
         surround(new SourceLeader(1, 15));
         assertThat(state.phase()).isEqualTo(CopyPhase.WAITING);
         assertThat(effects).containsExactly(seen(15));
@@ -220,8 +220,8 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("F18: a batch epoch that metadata does not confirm is fetched again, then ENDED, and raises nothing")
-    void f18AnUnconfirmedBatchEpochIsCorruption() {
+    @DisplayName("Corrupt leader epoch: a batch epoch that metadata does not confirm is fetched again, then ENDED, and raises nothing")
+    void anUnconfirmedBatchEpochIsCorruption() {
         for (int round = 1; round <= 3; round++) {
             if (round > 1) {
                 play(new CopyEvent.TimerFired(attempt()));
@@ -241,8 +241,8 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("F10: a source that ends below the copy fails the partition and nothing is touched")
-    void f10TheSourcesLossIsNotCopied() {
+    @DisplayName("Source data loss: a source that ends below the copy fails the partition and nothing is touched")
+    void theSourcesLossIsNotCopied() {
         mirroring();
         play(new CopyEvent.SourceFailed(attempt(), Errors.OFFSET_OUT_OF_RANGE, "x"));
         assertThat(effects).containsExactly(new CopyEffect.StopFetch(), new CopyEffect.ListOffsets(attempt(), 5));
@@ -258,8 +258,8 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("F10: a source that was emptied, and maybe written to again, has lost data: no election does that")
-    void f10ASourceThatHoldsNothingOfTheCopyLostIt() {
+    @DisplayName("Source data loss: a source that was emptied, and maybe written to again, has lost data: no election does that")
+    void aSourceThatHoldsNothingOfTheCopyLostIt() {
         surround(SOURCE);
         begun(20, 100, 100, 4);
         play(new CopyEvent.TailChecked(attempt(), 4, 20, Tail.ABSENT));
@@ -285,8 +285,8 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("F14: a dead token begins again at what the leader has, with a back-off when that repeats")
-    void f14TwoDaemonsDoNotKillEachOthersTokenForEver() {
+    @DisplayName("Two writers: a dead token begins again at what the leader has, with a back-off when that repeats")
+    void twoDaemonsDoNotKillEachOthersTokenForEver() {
         mirroring();
         fetched(149, 5, 10);
         refused(Operation.APPEND, ErrorCode.TOKEN_DEAD);

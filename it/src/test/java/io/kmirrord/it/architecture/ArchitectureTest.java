@@ -15,7 +15,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Directions between packages, design section 4. */
+/** Directions between packages. */
 @AnalyzeClasses(packages = "io.kmirrord", importOptions = ArchitectureTest.WithoutShaded.class)
 final class ArchitectureTest {
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The table of the guide: what is done by hand at the destination, and what becomes of it (N10). */
+/** The table of the guide: what is done by hand at the destination, and what becomes of it (hazards.md#manual-changes). */
 @Tag("long")
 class ByHandIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -107,8 +107,8 @@ class ByHandIT {
 
     @Test
     @DisplayName(
-            "N10: a mirror topic that is deleted here is told, not created again, and copied anew by stop and start")
-    void n10ATopicIsDeleted() throws Exception {
+            "Manual changes: a mirror topic that is deleted here is told, not created again, and copied anew by stop and start")
+    void aTopicIsDeleted() throws Exception {
         mirrored("deleted");
         admin.deleteTopics(List.of("deleted")).all().get();
         awaitTold("topic deleted topic 'deleted' was deleted at the destination and is not created again");
@@ -123,8 +123,8 @@ class ByHandIT {
     }
 
     @Test
-    @DisplayName("N10: a topic made here under the name of one that was deleted is its clients', and told")
-    void n10AnotherTopicHasItsName() throws Exception {
+    @DisplayName("Manual changes: a topic made here under the name of one that was deleted is its clients', and told")
+    void anotherTopicHasItsName() throws Exception {
         mirrored("replaced");
         admin.deleteTopics(List.of("replaced")).all().get();
         assertThat(Poll.until(SOON, () -> !exists("replaced"))).isTrue();
@@ -142,8 +142,8 @@ class ByHandIT {
 
     @Test
     @DisplayName(
-            "N10: partitions added here are fenced and FAILED until the source has them, then copied; and the others go on")
-    void n10PartitionsAreAdded() throws Exception {
+            "Manual changes: partitions added here are fenced and FAILED until the source has them, then copied; and the others go on")
+    void partitionsAreAdded() throws Exception {
         TopicPartition first = mirrored("widened");
         admin.createPartitions(Map.of("widened", NewPartitions.increaseTo(2)))
                 .all()

@@ -143,8 +143,8 @@ class TopicConfigsIT {
 
     @Test
     @Tag("long")
-    @DisplayName("F10: what lets the copy keep less waits, is told, and is not applied once it is taken back")
-    void f10AShorterRetentionWaits() {
+    @DisplayName("Source data loss: what lets the copy keep less waits, is told, and is not applied once it is taken back")
+    void aShorterRetentionWaits() {
         mirrored("shrinks", Map.of("retention.ms", DAY));
         mirrored("mistaken", Map.of("cleanup.policy", "compact"));
         mirrored("events", Map.of());

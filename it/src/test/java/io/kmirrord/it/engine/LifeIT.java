@@ -146,7 +146,7 @@ class LifeIT {
     }
 
     @Test
-    void n3ADeletedStateTopicStopsAllAndAnImportBringsItBack() throws Exception {
+    void aDeletedStateTopicStopsAllAndAnImportBringsItBack() throws Exception {
         operator.mirror("deleted", 3);
         String file = dir.resolve("state.jsonl").toString();
         operator.mirrorctl("state", "export", file);
@@ -180,10 +180,10 @@ class LifeIT {
         fixture.mirrors().awaitState(MIRROR, "deleted", 3, StateName.MIRRORING, SOON);
     }
 
-    /** F11 as it was found: a stop weeks ago, clients that write since, and a state topic that has forgotten the stop. */
+    /** A rollback of the state topic: a stop weeks ago, clients that write since, and a state topic that has forgotten the stop. */
     @Test
     @Tag("long")
-    void f11ARolledBackStateTopicIsNotActedOnAndNothingIsMirroredOver() throws Exception {
+    void aRolledBackStateTopicIsNotActedOnAndNothingIsMirroredOver() throws Exception {
         operator.mirror("rolled-back", 1);
         OldState old = OldState.of(
                 fixture.destination(),

@@ -146,14 +146,14 @@ class ElectionsBeforeFailbackIT {
 
     @Test
     @DisplayName(
-            "F2: a replica that was away during the cut heals by its epochs alone, and nobody reads old records of it")
-    void f2AFollowerThatWasAwayDuringTheCut() throws Exception {
+            "Replica that missed a cut: a replica that was away during the cut heals by its epochs alone, and nobody reads old records of it")
+    void aFollowerThatWasAwayDuringTheCut() throws Exception {
         awayDuringTheCut("follower-away", false);
     }
 
     @Test
-    @DisplayName("F2: so does the former leader")
-    void f2ALeaderThatWasAwayDuringTheCut() throws Exception {
+    @DisplayName("Replica that missed a cut: so does the former leader")
+    void aLeaderThatWasAwayDuringTheCut() throws Exception {
         awayDuringTheCut("leader-away", true);
     }
 

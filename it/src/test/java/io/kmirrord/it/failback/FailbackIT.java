@@ -72,8 +72,8 @@ class FailbackIT {
 
     @Test
     @Tag("long")
-    @DisplayName("R11: a drill costs its tail: what was written here meanwhile, and what the source wrote")
-    void r11ADrill() throws Exception {
+    @DisplayName("Full copy after a drill: a drill costs its tail: what was written here meanwhile, and what the source wrote")
+    void aDrill() throws Exception {
         Pair.Way way = pair.forth();
         Records.create(way.source(), "drill", PARTITIONS, 3);
         Records.write(way.source(), "drill", PARTITIONS, 500);
@@ -116,9 +116,9 @@ class FailbackIT {
     }
 
     @Test
-    @DisplayName("F19a: after a cut no group is beyond it, and none skips what was written here after the next stop")
+    @DisplayName("Stale group offsets: after a cut no group is beyond it, and none skips what was written here after the next stop")
     @Tag("long")
-    void f19GroupsAreClampedToTheCut() throws Exception {
+    void groupsAreClampedToTheCut() throws Exception {
         TopicPartition partition = new TopicPartition("grouped", 0);
         Records.create(pair.forth().source(), "grouped", 1, 3);
         Records.write(pair.forth().source(), partition, 100, 100);

@@ -220,8 +220,8 @@ class RemovedBeforeFailbackIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    @DisplayName("F3: keys that a cleaner removed below the cut come back, by a full copy that needs consent")
-    void f3ACleanerPassedTheCut(int replicas) throws Exception {
+    @DisplayName("Cut after compaction: keys that a cleaner removed below the cut come back, by a full copy that needs consent")
+    void aCleanerPassedTheCut(int replicas) throws Exception {
         TopicPartition partition = compacted("cleaned-" + replicas, replicas, Map.of());
         int end = KEYS + writeTailOfA(partition);
         assertThat(Poll.until(SOON, () -> replicas(partition).values().stream().allMatch(count -> count == 0)))
@@ -241,8 +241,8 @@ class RemovedBeforeFailbackIT {
     }
 
     @Test
-    @DisplayName("F3: where no cleaner passed the cut, a compacted topic costs the difference")
-    void f3NoCleanerPassedTheCut() throws Exception {
+    @DisplayName("Cut after compaction: where no cleaner passed the cut, a compacted topic costs the difference")
+    void noCleanerPassedTheCut() throws Exception {
         TopicPartition partition = compacted("uncleaned", 1, NOT_CLEANED);
         writeTailOfA(partition);
         SavedRecords saved = remembered(partition);

@@ -22,7 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Applications of the destination with every kind of producer. The elder ones were there before the mirror, and have
  * producer ids which the source gave out too: where mirrored batches are not forgotten, their first record is taken for a
- * repetition (F9). Not thread-safe.
+ * repetition (hazards.md#producer-id-collision). Not thread-safe.
  */
 final class Applications implements AutoCloseable {
     private static final int MOST_ELDERS = 60;

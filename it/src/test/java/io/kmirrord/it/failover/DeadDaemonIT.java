@@ -79,8 +79,8 @@ class DeadDaemonIT {
     }
 
     @Test
-    @DisplayName("R4: all daemons but one are dead, that of the active controller too")
-    void r4AllDaemonsButOneAreDead() {
+    @DisplayName("Dead daemon: all daemons but one are dead, that of the active controller too")
+    void allDaemonsButOneAreDead() {
         mirror("lonely");
         int controller = controller();
         DaemonProcess left = fixture.daemons().byNode().entrySet().stream()

@@ -56,8 +56,8 @@ class FailoverIT {
 
     @Test
     @Tag("long")
-    @DisplayName("R4: a daemon is dead for good, and its broker leads after the stop")
-    void r4ADaemonIsDeadForGood() throws Exception {
+    @DisplayName("Dead daemon: a daemon is dead for good, and its broker leads after the stop")
+    void aDaemonIsDeadForGood() throws Exception {
         TopicPartition first = new TopicPartition("orphan", 0);
         try (MirroredLoad load = scene.load("orphan", FEW)) {
             int broker = scene.fixture().destinationLeader(first).id();
@@ -126,8 +126,8 @@ class FailoverIT {
 
     @Test
     @Tag("long")
-    @DisplayName("R6: two of three brokers are dead, and a daemon died amid a transaction")
-    void r6TwoOfThreeBrokersAreDead() throws Exception {
+    @DisplayName("Degraded destination: two of three brokers are dead, and a daemon died amid a transaction")
+    void twoOfThreeBrokersAreDead() throws Exception {
         try (MirroredLoad load = scene.load("degraded", FEW)) {
             load.killSource();
             KafkaNode left = scene.fixture().destinationLeader(new TopicPartition("degraded", 0));

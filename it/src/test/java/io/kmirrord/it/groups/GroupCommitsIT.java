@@ -80,8 +80,8 @@ class GroupCommitsIT {
     }
 
     @Test
-    @DisplayName("F19b: a holder that was fenced commits nothing any more, whoever fenced it")
-    void f19AFencedHolderCommitsNothing() throws Exception {
+    @DisplayName("Stale group offsets: a holder that was fenced commits nothing any more, whoever fenced it")
+    void aFencedHolderCommitsNothing() throws Exception {
         ProducerCommits sleeper = commits("fenced");
         sleeper.begin().join();
         assertThat(sleeper.commit(at(10, "g-fenced")).join()).isEmpty();

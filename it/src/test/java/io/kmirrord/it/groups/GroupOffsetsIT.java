@@ -357,9 +357,9 @@ class GroupOffsetsIT {
     }
 
     @Test
-    @DisplayName("F19b: a daemon that slept while its topics were stopped moves no group when it wakes")
+    @DisplayName("Stale group offsets: a daemon that slept while its topics were stopped moves no group when it wakes")
     @Tag("long")
-    void f19ADaemonThatSleptMovesNoGroup() {
+    void aDaemonThatSleptMovesNoGroup() {
         TopicPartition partition = first("asleep");
         TopicPartition other = first("awake");
         mirrored("asleep");
@@ -388,8 +388,8 @@ class GroupOffsetsIT {
     }
 
     @Test
-    @DisplayName("N11: a promotion ends once nobody writes any more, and until then names who does")
-    void n11APromotion() {
+    @DisplayName("Early promotion: a promotion ends once nobody writes any more, and until then names who does")
+    void aPromotion() {
         TopicPartition partition = first("promoted");
         mirrored("promoted");
         try (ContinuousLoad load =

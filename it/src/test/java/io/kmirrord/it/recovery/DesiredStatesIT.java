@@ -132,8 +132,8 @@ class DesiredStatesIT {
 
     @Test
     @DisplayName(
-            "F9: once a mirror started, no broker gives ids that its batches may carry, blocks from before included")
-    void f9EveryBrokerGivesIdsOfTheClustersOwnRange() throws Exception {
+            "Producer id collision: once a mirror started, no broker gives ids that its batches may carry, blocks from before included")
+    void everyBrokerGivesIdsOfTheClustersOwnRange() throws Exception {
         long firstSlotEnds = 1L << ProducerIdRange.SLOT_BITS;
         assertThat(firstProducerIds.values())
                 .as("each holds a block of ids as low as the source's")
@@ -154,8 +154,8 @@ class DesiredStatesIT {
 
     @Test
     @Tag("long")
-    @DisplayName("F9: a broker that hangs may hold ids from before, and is named")
-    void f9ABrokerThatHangsIsNotDrained() throws Exception {
+    @DisplayName("Producer id collision: a broker that hangs may hold ids from before, and is named")
+    void aBrokerThatHangsIsNotDrained() throws Exception {
         Map<Integer, Endpoint> addresses = new HashMap<>();
         fixture.destination().brokers().forEach(broker -> addresses.put(broker.id(), Endpoint.parse(broker.address())));
         KafkaNode hanging = fixture.destination().brokers().get(0);
@@ -209,8 +209,8 @@ class DesiredStatesIT {
     }
 
     @Test
-    @DisplayName("R4: a broker whose daemon is dead leads nothing that is mirrored, and somebody says so")
-    void r4ADeadDaemonLosesItsLeaderships() throws Exception {
+    @DisplayName("Dead daemon: a broker whose daemon is dead leads nothing that is mirrored, and somebody says so")
+    void aDeadDaemonLosesItsLeaderships() throws Exception {
         mirror("orphaned", 3);
         TopicPartition first = new TopicPartition("orphaned", 0);
         int node = fixture.destinationLeader(first).id();

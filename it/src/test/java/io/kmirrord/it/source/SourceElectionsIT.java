@@ -229,8 +229,8 @@ class SourceElectionsIT {
 
     @Test
     @DisplayName(
-            "F2: a replica of the destination that is away heals where epochs rise; where they fall the cut waits for it")
-    void f2AReplicaThatIsAway() throws Exception {
+            "Replica that missed a cut: a replica of the destination that is away heals where epochs rise; where they fall the cut waits for it")
+    void aReplicaThatIsAway() throws Exception {
         try (Story story = new Story(follower, "replica-away")) {
             KafkaNode away = elections.lag(story.partition);
             story.copy(60, "lost by the first election");

@@ -202,7 +202,7 @@ class SourceLossIT {
     }
 
     @Test
-    void f10ASourceThatLostItsDataEmptiesNoCopy() throws Exception {
+    void aSourceThatLostItsDataEmptiesNoCopy() throws Exception {
         mirror(MIRROR, "emptied");
         mirror(FOLLOWER, "emptied-too");
         KafkaNode broker = source.node(1);

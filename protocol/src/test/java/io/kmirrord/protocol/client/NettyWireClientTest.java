@@ -157,7 +157,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void f21AnAnswerOfAnotherClusterIsRefused() throws Exception {
+    void anAnswerOfAnotherClusterIsRefused() throws Exception {
         get(client.metadata(TopicSelection.none()));
         broker.clusterId("another");
         WireException error = failure(client.metadata(TopicSelection.none()));
@@ -362,7 +362,7 @@ final class NettyWireClientTest {
     }
 
     @Test
-    void f21WhereAnotherClusterAnswersNothingIsFetched() throws Exception {
+    void whereAnotherClusterAnswersNothingIsFetched() throws Exception {
         try (FetchSession session = session()) {
             broker.clusterId("another");
             WireException error = failure(session.fetch(at(A0, 5), List.of()));

@@ -88,7 +88,7 @@ final class SessionStateTest {
     }
 
     @Test
-    void f21OldVersionsCarryTheCurrentLeaderEpochButNoLastFetchedEpoch() {
+    void oldVersionsCarryTheCurrentLeaderEpochButNoLastFetchedEpoch() {
         state.update(List.of(at(Uuid.ZERO_UUID, "a", 0, 10)), List.of());
         assertThat(state.canUseTopicIds()).isFalse();
         FetchRequestData.FetchPartition partition =

@@ -174,7 +174,7 @@ final class BrokenLinksIT {
 
     @Test
     @Tag("long")
-    void n9TheWholeWorkloadArrivesThroughTheAddressMap() throws Exception {
+    void theWholeWorkloadArrivesThroughTheAddressMap() throws Exception {
         List<TopicReport> reports = Workload.write(
                 cluster().bootstrapServers(),
                 WorkloadSpec.whole("w-", 11, Instant.now())
@@ -306,7 +306,7 @@ final class BrokenLinksIT {
     }
 
     @Test
-    void n9ABrokerThatCannotBeReachedIsNamedWithTheAddressItAdvertises() throws Exception {
+    void aBrokerThatCannotBeReachedIsNamedWithTheAddressItAdvertises() throws Exception {
         Endpoint first = Endpoint.parse(cluster().node(1).address());
         Endpoint second = Endpoint.parse(cluster().node(2).address());
         try (ClosedPort closed = new ClosedPort()) {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Judges what was seen of the topic (F11, N3). No clock, no I/O. Confined to one thread.
+ * Judges what was seen of the topic (hazards.md#state-topic-rollback, hazards.md#lost-state-topic). No clock, no I/O. Confined to one thread.
  *
  * <p>LOST is for good, so a doubt must be seen in several looks, which may be answered by different brokers; until then
  * the view is UNREACHABLE. A partition that does not answer, or whose records are not read, makes it UNREACHABLE only

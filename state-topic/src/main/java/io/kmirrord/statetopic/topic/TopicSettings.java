@@ -31,7 +31,7 @@ final class TopicSettings {
     /**
      * Returns the replicas of a partition.
      *
-     * @param registered brokers, whether they run now or not: one that starts before the others must not settle for fewer (F11)
+     * @param registered brokers, whether they run now or not: one that starts before the others must not settle for fewer (hazards.md#state-topic-rollback)
      */
     static int replicas(int registered) {
         return Math.max(1, Math.min(REPLICAS, registered));
@@ -42,7 +42,7 @@ final class TopicSettings {
         configs.put(CLEANUP_POLICY, TopicConfig.CLEANUP_POLICY_COMPACT);
         configs.put(SEGMENT_BYTES, Long.toString(STATE_SEGMENT_BYTES));
         configs.put(MIN_COMPACTION_LAG_MS, Long.toString(STATE_COMPACTION_LAG_MS));
-        // The active segment is never compacted: without these each reader replays the changes of months (N2).
+        // The active segment is never compacted: without these each reader replays the changes of months (hazards.md#state-topic-growth).
         configs.put(TopicConfig.SEGMENT_MS_CONFIG, Long.toString(HOUR_MS));
         configs.put(TopicConfig.MAX_COMPACTION_LAG_MS_CONFIG, Long.toString(HOUR_MS));
         configs.put(TopicConfig.MIN_CLEANABLE_DIRTY_RATIO_CONFIG, "0.1");
@@ -61,7 +61,7 @@ final class TopicSettings {
     /**
      * A record is acknowledged once all replicas in sync have it, and one broker that is left is enough for a failover: to
      * lower min.insync.replicas in an outage would make the controller forget which replicas may lead. Timestamps are the
-     * brokers': clocks of daemons differ (N2).
+     * brokers': clocks of daemons differ (hazards.md#state-topic-growth).
      */
     private static Map<String, String> replicated() {
         Map<String, String> configs = new HashMap<>();

@@ -38,7 +38,7 @@ final class ProgressCodecTest {
     }
 
     @Test
-    void n2ManyPartitionsAreSplitIntoRecordsBelowTheLimit() throws IOException {
+    void manyPartitionsAreSplitIntoRecordsBelowTheLimit() throws IOException {
         List<PartitionProgress> all =
                 IntStream.range(0, 5_000).mapToObj(ProgressCodecTest::progress).toList();
         List<byte[]> records = codec.encode(3, all, 190_000);

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
-/** F11, N3. */
+/** Tests the detection of a rolled-back or lost state topic. */
 final class HealthRulesTest {
     private static final Uuid OURS = new Uuid(1, 1);
     private static final long PATIENCE_MS = 30_000;

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** F11: RF 1 for ever, because the first daemon started when one broker was there. */
+/** RF 1 for ever, because the first daemon started when one broker was there (hazards.md#state-topic-rollback). */
 final class MoreReplicasTest {
     @Test
-    void f11AllPartitionsGetWhatTheClusterCanHoldEvenly() {
+    void allPartitionsGetWhatTheClusterCanHoldEvenly() {
         Map<Integer, List<Integer>> present = new HashMap<>();
         for (int partition = 0; partition < 50; partition++) {
             present.put(partition, List.of(1));

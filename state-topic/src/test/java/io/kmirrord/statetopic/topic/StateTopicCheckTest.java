@@ -93,7 +93,7 @@ final class StateTopicCheckTest {
     }
 
     @Test
-    void r10AClusterThatMirrorsNativelyIsRefused() {
+    void aClusterThatMirrorsNativelyIsRefused() {
         assertThatThrownBy(() -> NativeMirroring.refuse(1, "__mirror_state"))
                 .isInstanceOf(StateTopicException.class)
                 .hasMessageContaining("mirror.version is finalized at 1")

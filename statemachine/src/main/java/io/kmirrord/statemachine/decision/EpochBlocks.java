@@ -2,15 +2,15 @@
 package io.kmirrord.statemachine.decision;
 
 /**
- * Arithmetic of leader epochs (C2). The DLE is always strictly above every mirrored epoch; a stop raises it to the
+ * Arithmetic of leader epochs (hazards.md#epoch-blocks). The DLE is always strictly above every mirrored epoch; a stop raises it to the
  * start of a new block, so that (epoch, offset) names one batch across both clusters.
  */
 public final class EpochBlocks {
     /** Epochs in a block: 2^20. */
     public static final int BLOCK = 1 << 20;
-    /** Largest single raise that the bridge accepts: 2^21 (F18). */
+    /** Largest single raise that the bridge accepts: 2^21 (hazards.md#corrupt-leader-epoch). */
     public static final int MAX_STEP = 1 << 21;
-    /** Largest leader epoch that is ever requested: 2^30 (F18). */
+    /** Largest leader epoch that is ever requested: 2^30 (hazards.md#corrupt-leader-epoch). */
     public static final int MAX_EPOCH = 1 << 30;
     /** Blocks below {@link #MAX_EPOCH} that only stops use: whatever epoch a source has, its mirror can be stopped. */
     private static final int RESERVED_BLOCKS = 64;

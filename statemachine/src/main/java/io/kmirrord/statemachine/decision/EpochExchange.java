@@ -2,7 +2,7 @@
 package io.kmirrord.statemachine.decision;
 
 /**
- * Kafka's OffsetsForLeaderEpoch exchange (F15): from a candidate offset downwards until the epoch before it and the end
+ * Kafka's OffsetsForLeaderEpoch exchange (hazards.md#diverged-log-end): from a candidate offset downwards until the epoch before it and the end
  * of that epoch agree on both sides. Every question asks for a smaller epoch than the one before, so it ends.
  */
 public final class EpochExchange {

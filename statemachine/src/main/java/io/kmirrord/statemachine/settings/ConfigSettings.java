@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param overrides values of mirror topics by key, whatever the source has and whatever is excluded
  * @param excludes keys that are not taken from the source, beside those that never are
  * @param intervalMs between two rounds
- * @param onShrink reaction to a config of the source that lets this copy keep less (F10)
+ * @param onShrink reaction to a config of the source that lets this copy keep less (hazards.md#source-data-loss)
  * @param shrinkDelayMs how long the source must have held such a config
  */
 public record ConfigSettings(

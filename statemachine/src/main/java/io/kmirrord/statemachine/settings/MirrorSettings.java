@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings of a mirror, as {@link MirrorSetting} lists them: keys without class names and without secrets (R7). Both the
+ * The settings of a mirror, as {@link MirrorSetting} lists them: keys without class names and without secrets (hazards.md#untrusted-state-topic). Both the
  * operator's tool and the daemons read them with {@link #parse}. Immutable.
  *
  * @param source where to read

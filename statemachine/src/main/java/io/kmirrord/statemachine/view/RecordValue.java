@@ -370,7 +370,7 @@ public sealed interface RecordValue {
      *
      * @param revision counts, from 1; of earlier releases, which had only the first two lists, the sum of their sizes
      * @param partitions that had a first round; only grows
-     * @param cutsFollowed ids of salvages whose cut groups were clamped to (F19), all but those of {@code cutsOwed}; only grows
+     * @param cutsFollowed ids of salvages whose cut groups were clamped to (hazards.md#stale-group-offsets), all but those of {@code cutsOwed}; only grows
      * @param cutsOwed who could not be clamped yet, in order: had members, was refused or could not be read
      * @param ownPlaces groups that have a place of their own here, in order: had members, or were further than the source's,
      *     which had not gone back. A list as long as {@link #MOST_OWN_PLACES} stands for all groups

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A table of the newest value per key, and winners over keys as pure functions of it. The table is what compaction
  * keeps by its own contract: the last record of each key; a tombstone removes its key. Nothing is accepted or rejected by
- * what was seen before, so nothing depends on it (F1).
+ * what was seen before, so nothing depends on it (hazards.md#late-state-writes).
  */
 public final class StateView {
     private static final Comparator<RecordKey.MirrorPartitionState> BY_LEADERSHIP = Comparator.comparingLong(

@@ -53,12 +53,12 @@ final class CutDecisionTest {
     }
 
     @Test
-    void f17ACutAtOrBelowTheLogStartIsARestartWhereTheSourceBegins() {
+    void aCutAtOrBelowTheLogStartIsARestartWhereTheSourceBegins() {
         assertThat(CutDecision.decide(log, 10, 25, OVERWRITE)).isEqualTo(new Cut(new PlannedCut(25, true, 3, -1)));
     }
 
     @Test
-    void f3ACutThatACleanerPassedIsAFullCopy() {
+    void aCutThatACleanerPassedIsAFullCopy() {
         CutDecision decision = CutDecision.decide(log(true, 61), 60, 0, OVERWRITE);
         assertThat(decision).isEqualTo(new Cut(new PlannedCut(0, true, 3, -1)));
         assertThat(refusal(CutDecision.decide(log(true, 61), 60, 0, NONE))).isEqualTo(FailureCode.CUT_TO_EMPTY);
@@ -68,7 +68,7 @@ final class CutDecisionTest {
     }
 
     @Test
-    void f10TheSourcesLossNeverEmptiesTheCopyWhateverWasAgreed() {
+    void theSourcesLossNeverEmptiesTheCopyWhateverWasAgreed() {
         assertThat(refusal(CutDecision.decide(log, 0, 0, RECOVERY))).isEqualTo(FailureCode.SOURCE_LOST_DATA);
         assertThat(refusal(CutDecision.decide(log(true, 70), 60, 0, RECOVERY))).isEqualTo(FailureCode.SOURCE_LOST_DATA);
     }
@@ -88,13 +88,13 @@ final class CutDecisionTest {
     }
 
     @Test
-    void f2AllReplicasCountUnlessWhatFollowsHasAHigherEpoch() {
+    void allReplicasCountUnlessWhatFollowsHasAHigherEpoch() {
         assertThat(new PlannedCut(60, false, 3, 3).needsAllReplicas()).isTrue();
         assertThat(new PlannedCut(60, false, 3, 4).needsAllReplicas()).isFalse();
     }
 
     @Test
-    void f20AFullCopyOfAnEmptyLogIsNothing() {
+    void aFullCopyOfAnEmptyLogIsNothing() {
         LocalLog empty = new LocalLog(5, 5, 5, List.of(), true, true, List.of());
         assertThat(CutDecision.fullCopy(empty, 0, NONE)).isEqualTo(new CutDecision.Nothing());
         assertThat(refusal(CutDecision.fullCopy(log, 0, NONE))).isEqualTo(FailureCode.CUT_TO_EMPTY);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class EpochBlocksTest {
 
     @Test
-    void f2EveryStopOpensABlockAboveEverythingSeen() throws EpochLimitException {
+    void everyStopOpensABlockAboveEverythingSeen() throws EpochLimitException {
         assertThat(EpochBlocks.stopEpoch(-1)).isEqualTo(1 << 20);
         assertThat(EpochBlocks.stopEpoch(0)).isEqualTo(1 << 20);
         assertThat(EpochBlocks.stopEpoch((1 << 20) - 1)).isEqualTo(1 << 20);
@@ -29,7 +29,7 @@ final class EpochBlocksTest {
     }
 
     @Test
-    void f18AFarEpochTakesSeveralRaisesAndNoneIsLongerThanTheBridgeAccepts() throws EpochLimitException {
+    void aFarEpochTakesSeveralRaisesAndNoneIsLongerThanTheBridgeAccepts() throws EpochLimitException {
         int far = 5 * EpochBlocks.BLOCK;
         int dle = 3;
         int raises = 0;
@@ -44,7 +44,7 @@ final class EpochBlocksTest {
     }
 
     @Test
-    void f18NothingIsEverRaisedAboveTheLimit() {
+    void nothingIsEverRaisedAboveTheLimit() {
         assertThatThrownBy(() -> EpochBlocks.nextRaise(3, Integer.MAX_VALUE))
                 .isInstanceOf(EpochLimitException.class)
                 .hasMessage("the source is at leader epoch 2147483647; accepted: up to 1006632950");

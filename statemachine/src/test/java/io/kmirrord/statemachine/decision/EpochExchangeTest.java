@@ -39,7 +39,7 @@ final class EpochExchangeTest {
     }
 
     @Test
-    void f15UncleanElectionsToAndFroEndAtTheTruePrefix() {
+    void uncleanElectionsToAndFroEndAtTheTruePrefix() {
         LocalLog source = log(0, 120, new EpochStart(5, 0), new EpochStart(8, 100));
         LocalLog copy = log(0, 60, new EpochStart(5, 0), new EpochStart(6, 50));
         assertThat(agree(copy, source, 60)).isEqualTo(50);
@@ -71,7 +71,7 @@ final class EpochExchangeTest {
         assertThat(EpochExchange.begin(log(7, 7), 100)).isEqualTo(new EpochExchange.Agreed(7));
     }
 
-    /** Two histories with a common prefix, then other epochs; block epochs make them differ (C2). */
+    /** Two histories with a common prefix, then other epochs; block epochs make them differ (hazards.md#epoch-blocks). */
     @Test
     void theAgreedOffsetIsAlwaysTheEndOfTheCommonPrefix() {
         for (int seed = 0; seed < 5_000; seed++) {

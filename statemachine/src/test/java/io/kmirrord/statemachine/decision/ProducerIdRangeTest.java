@@ -102,8 +102,8 @@ final class ProducerIdRangeTest {
     }
 
     @Test
-    @DisplayName("F9: two clusters of one slot part, whichever is the destination first")
-    void f9ATieIsBrokenTheSameWayFromBothSides() {
+    @DisplayName("Producer id collision: two clusters of one slot part, whichever is the destination first")
+    void aTieIsBrokenTheSameWayFromBothSides() {
         Tie tie = tie();
         ProducerIdRange lower = ProducerIdRange.of(tie.lower(), tie.higher());
         ProducerIdRange higher = ProducerIdRange.of(tie.higher(), tie.lower());
@@ -133,8 +133,8 @@ final class ProducerIdRangeTest {
     }
 
     @Test
-    @DisplayName("F9: A and B never end in one slot, in whatever order they mirror, with third clusters in between")
-    void f9PairsAreDisjoint() {
+    @DisplayName("Producer id collision: A and B never end in one slot, in whatever order they mirror, with third clusters in between")
+    void pairsAreDisjoint() {
         SplittableRandom random = new SplittableRandom(11);
         Tie tie = tie();
         for (int i = 0; i < 2_000; i++) {

@@ -65,7 +65,7 @@ final class StateViewTest {
     }
 
     @Test
-    void f1EveryPrefixUnderEveryLegalCompactionInAnyOrderGivesTheSameView() {
+    void everyPrefixUnderEveryLegalCompactionInAnyOrderGivesTheSameView() {
         for (int seed = 0; seed < 400; seed++) {
             List<StateRecord> history = new Histories(seed).make(40);
             Random random = new Random(seed);
@@ -112,7 +112,7 @@ final class StateViewTest {
     }
 
     @Test
-    void f1ASleeperThatWritesLateLosesWhateverCompactionLeaves() {
+    void aSleeperThatWritesLateLosesWhateverCompactionLeaves() {
         StateRecord stopped = state(1, 7, 5, StateName.STOPPED);
         StateRecord sleeper = state(1, 4, 90, StateName.MIRRORING);
         for (StateView view :
@@ -176,7 +176,7 @@ final class StateViewTest {
     }
 
     @Test
-    void f24ARequestIsNotDoneAgain() {
+    void aRequestIsNotDoneAgain() {
         RecordKey.Request key = new RecordKey.Request("west", "request-1");
         StateRecord request = new StateRecord(key, new RecordValue.SyncRequest(1_000));
         StateView view = view(mirror(0, false, 0), request, desired(3, 0, "op-1", Desired.MIRRORING));

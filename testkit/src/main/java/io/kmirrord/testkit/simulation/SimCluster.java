@@ -61,7 +61,7 @@ final class SimCluster {
     /** Followers that must fetch before appends go on, empty if no cut is pending. */
     final Set<Integer> barrier = new TreeSet<>();
 
-    /** Number of restarts of the log, and how many of them each replica has followed (F16). */
+    /** Number of restarts of the log, and how many of them each replica has followed (hazards.md#returning-replica). */
     int restarts;
 
     final int[] followed = new int[BROKERS];

@@ -54,7 +54,7 @@ final class SimLog {
         leading = null;
     }
 
-    /** As the bridge does on a fenced partition (F7). */
+    /** As the bridge does on a fenced partition (hazards.md#empty-leader-epoch). */
     void dropEpochAtEnd() {
         expired = null;
     }

@@ -13,10 +13,10 @@ final class StockLog {
     private StockLog() {}
 
     /**
-     * Appends as a follower does. Below the log end it throws UnexpectedAppendOffsetException (bridge.md, hazard 5 and
-     * section 2; above it is a legal gap, hazard 10). A batch above the partition's leader epoch is skipped by every
-     * follower, in a loop without a pause (hazard 1). One below the newest epoch of the log takes entries out of the
-     * leader-epoch cache, so that replicas that part no longer find where (hazards.md, F14).
+     * Appends as a follower does. Below the log end it throws UnexpectedAppendOffsetException; above it
+     * is a legal gap. A batch above the partition's leader epoch is skipped by every
+     * follower, in a loop without a pause. One below the newest epoch of the log takes entries out of the
+     * leader-epoch cache, so that replicas that part no longer find where (hazards.md#two-writers).
      */
     static void append(SimLog log, Batch batch, int leaderEpoch) {
         Violation.unless(
@@ -32,7 +32,7 @@ final class StockLog {
 
     /**
      * Cuts. At or below the log start, or where no epoch is left, the broker silently empties the log and its cache:
-     * the fetches of followers then fail before the leader notes them, and the barrier never passes (hazards.md, F17).
+     * the fetches of followers then fail before the leader notes them, and the barrier never passes (hazards.md#cut-without-an-epoch).
      * Returns what was removed.
      */
     static List<Batch> truncate(SimLog log, long offset) {
@@ -46,7 +46,7 @@ final class StockLog {
                 || (offset > log.start() && log.epochs().stream().anyMatch(entry -> entry.startOffset() < offset));
     }
 
-    /** Moves the first offset. Above the high watermark it throws OffsetOutOfRangeException (bridge.md, section 8). */
+    /** Moves the first offset. Above the high watermark it throws OffsetOutOfRangeException. */
     static void setLogStart(SimLog log, long highWatermark, long offset) {
         Violation.unless(
                 offset <= highWatermark,

@@ -162,7 +162,7 @@ final class MutantTest {
         caught("I5", "group synced to", SimOptions.syncing(mutant));
     }
 
-    /** F19b: the owner decides and falls asleep, the partition stops, the owner wakes up. */
+    /** The owner decides and falls asleep, the partition stops, the owner wakes up (hazards.md#stale-group-offsets). */
     @Test
     void i5CommitsToAStoppedPartitionBecauseNobodyFencedTheOwner() {
         GroupRules mutant = new GroupRules(GroupOffset::decide, GroupOffset::beforeOpening, false);
@@ -170,7 +170,7 @@ final class MutantTest {
         caught("I5", "while the state is PAUSED", SimOptions.syncing(mutant));
     }
 
-    /** F19a: the log was cut and nobody had synced since. */
+    /** The log was cut and nobody had synced since (hazards.md#stale-group-offsets). */
     @Test
     void i5OpensWithAGroupAboveACut() {
         GroupRules mutant = new GroupRules(GroupOffset::decide, now -> new GroupOffset.Leave(Reason.WITHIN_LOG), true);
@@ -291,7 +291,7 @@ final class MutantTest {
         caught("I10", "above the high watermark", new SimOptions(Machine::step, true));
     }
 
-    /** Does as a cut what must be done as a restart (F17). */
+    /** Does as a cut what must be done as a restart (hazards.md#cut-without-an-epoch). */
     private static Step cutting(PartitionState state, Event event, Now now) {
         Step step = Machine.step(state, event, now);
         List<Effect> effects = step.effects().stream()

@@ -43,7 +43,7 @@ public record MirrorFacts(
         Map<UUID, Integer> deletedAtSource,
         Map<RecordKey.SyncReport, RecordValue.SyncReport> reports) {
 
-    MirrorFacts {
+    public MirrorFacts {
         own = Map.copyOf(own);
         withState = Set.copyOf(withState);
         elsewhere = Map.copyOf(elsewhere);
@@ -110,7 +110,7 @@ public record MirrorFacts(
     }
 
     /** Reads why topics are not free for a mirror, by name, on the view's thread. */
-    static Map<String, String> elsewhere(StateView view, String mirror) {
+    public static Map<String, String> elsewhere(StateView view, String mirror) {
         Map<String, Map<UUID, String>> unstopped = new HashMap<>();
         for (PartitionId id : view.partitions()) {
             if (!id.mirror().equals(mirror)) {

@@ -91,7 +91,7 @@ public final class SourceCalls {
 
     /**
      * Returns its admin side, if it is the cluster that the mirror was made for: a bootstrap address that leads elsewhere, to topics
-     * of the same names, must not change configs or offsets here (N14). Another is forgotten, so that the next question finds the
+     * of the same names, must not change configs or offsets here (hazards.md#wrong-source-cluster). Another is forgotten, so that the next question finds the
      * right one where the address was mended.
      *
      * @throws NoAnswerException that names both clusters, where it is another

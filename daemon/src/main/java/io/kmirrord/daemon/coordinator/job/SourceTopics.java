@@ -27,7 +27,7 @@ public record SourceTopics(
         Map<String, String> unavailable,
         Set<String> notAllowed) {
 
-    SourceTopics {
+    public SourceTopics {
         topics = Map.copyOf(topics);
         unavailable = Map.copyOf(unavailable);
         notAllowed = Set.copyOf(notAllowed);

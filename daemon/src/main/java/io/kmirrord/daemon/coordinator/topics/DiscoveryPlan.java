@@ -154,7 +154,7 @@ record DiscoveryPlan(
                         + " DESCRIBE it; grant that, or stop the topic");
     }
 
-    /** It is never created again (N10). */
+    /** It is never created again (hazards.md#manual-changes). */
     private static Refusal deletedHere(String topic) {
         return new Refusal(
                 Refusal.Code.DELETED_AT_DESTINATION,

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that no id that the destination gives to its own producers from now on comes in a mirrored batch too (F9):
+ * Sees to it that no id that the destination gives to its own producers from now on comes in a mirrored batch too (hazards.md#producer-id-collision):
  * reserves a range at the controller, then proves on every broker that the ids from before are used up. Done before each
  * start, as nothing tells whether a broker kept ids from before but asking it. Blocks.
  *

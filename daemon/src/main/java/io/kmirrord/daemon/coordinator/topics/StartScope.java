@@ -56,7 +56,7 @@ public final class StartScope {
      *
      * @throws IllegalArgumentException naming a pattern that is wrong
      */
-    static StartScope of(RecordValue.Mirror definition) {
+    public static StartScope of(RecordValue.Mirror definition) {
         return new StartScope(definition.includes(), definition.excludes(), false);
     }
 

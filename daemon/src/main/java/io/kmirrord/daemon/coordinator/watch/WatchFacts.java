@@ -34,7 +34,7 @@ record WatchFacts(
     /**
      * A topic with a desired state, STOPPED included.
      *
-     * @param stop its desired state is STOPPED: until it is, each partition needs an actor (R4)
+     * @param stop its desired state is STOPPED: until it is, each partition needs an actor (hazards.md#dead-daemon)
      */
     record WatchedTopic(
             String mirror, String topic, @Nullable UUID topicId, long generation, boolean stop) {}

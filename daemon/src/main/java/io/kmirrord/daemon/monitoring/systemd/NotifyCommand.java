@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 /**
  * Sends one message by running systemd-notify. Confined to one thread.
  *
- * @param program path, or a name to look for on PATH
- * @param deadline after which the program is killed
- *
  * <p>The JDK has no Unix datagram sockets. systemd-notify is part of systemd, supports abstract sockets, and waits
  * until systemd has identified the sender. The unit needs {@code NotifyAccess=all}, because a child process sends the
  * message.
+ *
+ * @param program path, or a name to look for on PATH
+ * @param deadline after which the program is killed
  */
 record NotifyCommand(Path program, Duration deadline) {
     private static final int OUTPUT_BYTES = 4_096;

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Settles group offsets of partitions that are about to open (F19): whoever synced them until now is fenced, then what lies
+ * Settles group offsets of partitions that are about to open (hazards.md#stale-group-offsets): whoever synced them until now is fenced, then what lies
  * outside of the log is brought into it, or the first local records would be skipped. Partitions that stop together are
  * settled together.
  *

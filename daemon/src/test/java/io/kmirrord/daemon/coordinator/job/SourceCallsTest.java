@@ -51,8 +51,8 @@ final class SourceCallsTest {
     }
 
     @Test
-    @DisplayName("N14: another cluster under the same address is refused by both names, and not kept")
-    void n14AnotherClusterIsRefused() {
+    @DisplayName("Wrong source cluster: another cluster under the same address is refused by both names, and not kept")
+    void anotherClusterIsRefused() {
         mirror("source");
         admin.clusterId("another");
         assertThatThrownBy(this::source)

@@ -110,8 +110,8 @@ final class DiscoveryPlanTest {
     }
 
     @Test
-    @DisplayName("N10: a topic that lived and was deleted at the destination is reported and never created again")
-    void n10NeverCreatedAgain() {
+    @DisplayName("Manual changes: a topic that lived and was deleted at the destination is reported and never created again")
+    void neverCreatedAgain() {
         destination.delete("a");
         DiscoveryPlan before = plan();
         assertThat(before.create()).extracting(SourceTopic::name).containsExactly("a");

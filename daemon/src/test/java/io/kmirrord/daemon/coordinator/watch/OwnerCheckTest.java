@@ -94,8 +94,8 @@ final class OwnerCheckTest {
     }
 
     @Test
-    @DisplayName("R4: a partition that is to be stopped needs an actor until it is")
-    void r4AStopNeedsAnActor() {
+    @DisplayName("Dead daemon: a partition that is to be stopped needs an actor until it is")
+    void aStopNeedsAnActor() {
         mirrored();
         states.desired("m", "a", A, 4, 1, Desired.STOPPED);
         states.state("m", "a", A, 0, 4, StateName.STOPPED);
@@ -161,7 +161,7 @@ final class OwnerCheckTest {
     }
 
     @Test
-    void n4AStartNeedsEveryRegisteredNode() {
+    void aStartNeedsEveryRegisteredNode() {
         DestinationAccess.Nodes nodes = FakeDestination.nodesOf(Set.of(1, 2), Set.of(101));
         assertThat(NodeCheck.of(nodes, node -> LIVE)).isInstanceOf(NodeCheck.Fine.class);
         assertThat(NodeCheck.of(nodes, node -> new NodeHealth(NodeHealth.Kind.UNKNOWN, -1)))

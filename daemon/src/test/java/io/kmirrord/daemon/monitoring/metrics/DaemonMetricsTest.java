@@ -111,7 +111,7 @@ final class DaemonMetricsTest {
         }
     }
 
-    /** N12: the averages of a daemon that does not move must not look fine. */
+    /** The averages of a daemon that does not move must not look fine (hazards.md#stuck-daemon). */
     @Test
     void aSilentEngineShowsTheOldStateWithItsAge() {
         try (DaemonMetrics metrics = metrics(1_000)) {

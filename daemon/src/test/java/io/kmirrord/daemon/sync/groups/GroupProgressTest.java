@@ -37,8 +37,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("F19a: a coordinator that does not tell its groups keeps a cut open")
-    void f19ACutIsFollowedOnceAllCoordinatorsTold() {
+    @DisplayName("Stale group offsets: a coordinator that does not tell its groups keeps a cut open")
+    void aCutIsFollowedOnceAllCoordinatorsTold() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.cut(A0, 7, 60);
@@ -51,8 +51,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("F19a: a group that may never be read here lets no other go back, and no cut be followed again")
-    void f19AGroupThatMayNotBeReadHoldsUpNoOther() {
+    @DisplayName("Stale group offsets: a group that may never be read here lets no other go back, and no cut be followed again")
+    void aGroupThatMayNotBeReadHoldsUpNoOther() {
         site.source.commit("g", A0, at(50, 3));
         site.source.commit("secret", A0, at(50, 3));
         site.here.deny("secret");
@@ -75,8 +75,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("F19a: a group that could not be read at first sight may still go back when it is")
-    void f19AGroupThatWasUnreadableAtFirstSightGoesBackLater() {
+    @DisplayName("Stale group offsets: a group that could not be read at first sight may still go back when it is")
+    void aGroupThatWasUnreadableAtFirstSightGoesBackLater() {
         site.source.commit("late", A0, at(50, 3));
         site.source.commit("g", A0, at(50, 3));
         site.here.commit("late", A0, at(90, 1 << 20));
@@ -89,8 +89,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("F19a: so may one whose commit was refused, but not by members")
-    void f19AGroupThatWasDeniedAtFirstSightGoesBackLater() {
+    @DisplayName("Stale group offsets: so may one whose commit was refused, but not by members")
+    void aGroupThatWasDeniedAtFirstSightGoesBackLater() {
         site.source.commit("g", A0, at(50, 3));
         site.here.commit("g", A0, at(90, 1 << 20));
         commits.deny(Set.of("g"));
@@ -112,8 +112,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("F19a: a cut stays open for groups that have members or were refused, and for them alone")
-    void f19ACutIsOwedByThoseThatCouldNotBeClamped() {
+    @DisplayName("Stale group offsets: a cut stays open for groups that have members or were refused, and for them alone")
+    void aCutIsOwedByThoseThatCouldNotBeClamped() {
         site.source.commit("g", A0, at(50, 3));
         round();
         for (String group : List.of("used", "denied", "clamped", "below")) {
@@ -144,8 +144,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("F19a: a later cut below is owed as well, and a group that is deleted owes nothing")
-    void f19TheLowestCutIsOwed() {
+    @DisplayName("Stale group offsets: a later cut below is owed as well, and a group that is deleted owes nothing")
+    void theLowestCutIsOwed() {
         round();
         site.here.commit("used", A0, at(90, 3));
         site.here.commit("gone", A0, at(90, 3));
@@ -208,8 +208,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("F19a: a cut that more groups owe than a record names stays open for all")
-    void f19ACutThatTooManyOweStaysOpen() {
+    @DisplayName("Stale group offsets: a cut that more groups owe than a record names stays open for all")
+    void aCutThatTooManyOweStaysOpen() {
         round();
         for (int number = 0; number <= 1_000; number++) {
             site.here.commit("g" + number, A0, at(90, 3));

@@ -176,8 +176,8 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("F19a: the first round of a generation takes groups back, whoever coordinates the mirror then")
-    void f19TheFirstRoundOfAGenerationTakesGroupsBack() {
+    @DisplayName("Stale group offsets: the first round of a generation takes groups back, whoever coordinates the mirror then")
+    void theFirstRoundOfAGenerationTakesGroupsBack() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.here.commit("g", A0, at(90, 1 << 20));
@@ -196,8 +196,8 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("F19a: a cut is followed once, by groups that the source does not have, too")
-    void f19ACutIsFollowedOnce() {
+    @DisplayName("Stale group offsets: a cut is followed once, by groups that the source does not have, too")
+    void aCutIsFollowedOnce() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.here.commit("only-here", A0, at(90, 3));
@@ -212,8 +212,8 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("F19a: a cut counts as followed only once every coordinator was heard")
-    void f19ACutThatCouldNotBeFollowedWholeIsFollowedLater() {
+    @DisplayName("Stale group offsets: a cut counts as followed only once every coordinator was heard")
+    void aCutThatCouldNotBeFollowedWholeIsFollowedLater() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.here.commit("only-here", A0, at(90, 3));
@@ -226,8 +226,8 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("F19b: what was decided before a stop took the id over is refused, and decided anew")
-    void f19ADecisionFromBeforeAStopIsRefused() {
+    @DisplayName("Stale group offsets: what was decided before a stop took the id over is refused, and decided anew")
+    void aDecisionFromBeforeAStopIsRefused() {
         site.source.commit("g", A0, at(50, 3));
         round();
         site.source.commit("g", A0, at(70, 3));
@@ -243,8 +243,8 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("F19b: the id is taken before anything is read that a commit rests on")
-    void f19TheIdIsTakenBeforeTheDecision() {
+    @DisplayName("Stale group offsets: the id is taken before anything is read that a commit rests on")
+    void theIdIsTakenBeforeTheDecision() {
         site.source.commit("g", A0, at(50, 3));
         site.state(A0, 7, StateName.STOPPED);
         site.state(A1, 7, StateName.STOPPED);

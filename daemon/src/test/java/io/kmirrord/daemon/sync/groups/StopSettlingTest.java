@@ -72,8 +72,8 @@ final class StopSettlingTest {
     }
 
     @Test
-    @DisplayName("F19a: offsets above the log, or above a cut that no round followed, are brought back")
-    void f19OffsetsAreBroughtBackIntoTheLog() {
+    @DisplayName("Stale group offsets: offsets above the log, or above a cut that no round followed, are brought back")
+    void offsetsAreBroughtBackIntoTheLog() {
         site.here.commit("g", A0, at(120, 3));
         site.here.commit("g", A1, at(30, 3));
         site.here.commit("used", A0, at(120, 3));
@@ -98,8 +98,8 @@ final class StopSettlingTest {
     }
 
     @Test
-    @DisplayName("F19a: a group that owes a cut is clamped to it, and no other")
-    void f19OwedCutsAreFollowed() {
+    @DisplayName("Stale group offsets: a group that owes a cut is clamped to it, and no other")
+    void owedCutsAreFollowed() {
         site.here.commit("owes", A1, at(30, 3));
         site.here.commit("other", A1, at(30, 3));
         site.topic.put(
@@ -112,8 +112,8 @@ final class StopSettlingTest {
     }
 
     @Test
-    @DisplayName("F19a: a group or a log that cannot be read for a moment is waited for, and the others do not wait")
-    void f19WhatCannotBeReadIsTriedAgain() {
+    @DisplayName("Stale group offsets: a group or a log that cannot be read for a moment is waited for, and the others do not wait")
+    void whatCannotBeReadIsTriedAgain() {
         site.here.commit("late", A0, at(120, 3));
         site.here.commit("g", A0, at(120, 3));
         site.here.commit("g", A1, at(120, 3));

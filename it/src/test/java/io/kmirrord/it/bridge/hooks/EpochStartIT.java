@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Leader epochs of this cluster in the logs of mirror topics. */
-@DisplayName("F7: an epoch-start entry of an ex-leader")
+@DisplayName("Empty leader epoch: an epoch-start entry of an ex-leader")
 final class EpochStartIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -42,7 +42,7 @@ final class EpochStartIT {
     }
 
     @Test
-    void f7EpochStartEntryIsNotBorn() throws Exception {
+    void epochStartEntryIsNotBorn() throws Exception {
         Mirrored topic = Mirrored.create(cluster, "unborn", 3);
         topic.append(0, 50, 0);
         int leader = -1;
@@ -57,7 +57,7 @@ final class EpochStartIT {
     }
 
     @Test
-    void f7AnExLeaderThatAppendedNothingComesBackInSync() throws Exception {
+    void anExLeaderThatAppendedNothingComesBackInSync() throws Exception {
         Mirrored topic = Mirrored.create(cluster, "paused", 3);
         topic.append(0, 50, 0);
         KafkaNode exLeader = cluster.kafka().node(ProducerResetIT.moveLeader(cluster, topic));
@@ -77,7 +77,7 @@ final class EpochStartIT {
     }
 
     @Test
-    void f7ANewFenceDropsEntriesFromBefore() throws Exception {
+    void aNewFenceDropsEntriesFromBefore() throws Exception {
         cluster.admin()
                 .createTopics(List.of(new NewTopic("local", 1, (short) 3)))
                 .all()

@@ -27,8 +27,8 @@ final class FenceCoverageIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("F4: creation, added partitions, a broker that never heard of the topic, leader changes, kill -9")
-    void f4NoRecordOfAClientLands() throws Exception {
+    @DisplayName("Unknown fence: creation, added partitions, a broker that never heard of the topic, leader changes, kill -9")
+    void noRecordOfAClientLands() throws Exception {
         BridgeCluster cluster =
                 BridgeCluster.start(CLUSTERS, "three", KafkaCluster.builder().brokers(3));
         AtomicInteger partitions = new AtomicInteger(1);

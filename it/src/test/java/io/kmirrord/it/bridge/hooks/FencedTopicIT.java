@@ -109,8 +109,8 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName("F8: a transaction that cannot write here ends, and its id is usable again")
-    void f8TransactionalProducersEndAndStayUsable() throws Exception {
+    @DisplayName("Markers at a fence: a transaction that cannot write here ends, and its id is usable again")
+    void transactionalProducersEndAndStayUsable() throws Exception {
         Fences.create(cluster, "tx", 1, 3);
         try (Producer<String, String> producer = Clients.transactional(bootstrap, "tx-1")) {
             producer.beginTransaction();
@@ -125,8 +125,8 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName("F8: markers of a transaction begun before the fence: appended while PREPARING, swallowed later")
-    void f8MarkersByPhase() throws Exception {
+    @DisplayName("Markers at a fence: markers of a transaction begun before the fence: appended while PREPARING, swallowed later")
+    void markersByPhase() throws Exception {
         for (Phase phase : new Phase[] {Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING}) {
             String topic = "marker-" + phase;
             cluster.admin()
@@ -157,8 +157,8 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName("F12: while a stop is under way producers wait, and see nothing once the partition opens")
-    void f12AStopUnderWayIsRetriedUnseen() throws Exception {
+    @DisplayName("Producers during a stop: while a stop is under way producers wait, and see nothing once the partition opens")
+    void aStopUnderWayIsRetriedUnseen() throws Exception {
         UUID id = Fences.create(cluster, "stopping", 1, 3);
         Fences.put(cluster, id, Fences.in(Phase.STOPPING));
         try (Producer<String, String> producer =
@@ -179,8 +179,8 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName("F13: partitions open one by one, and added ones follow the topic")
-    void f13PartitionsOpenOneByOne() throws Exception {
+    @DisplayName("Partly stopped topic: partitions open one by one, and added ones follow the topic")
+    void partitionsOpenOneByOne() throws Exception {
         UUID id = Fences.create(cluster, "grain", 2, 3);
         Fences.put(cluster, id, Fences.in(Phase.STOPPING));
         Fences.put(cluster, id, Fences.of(1, Phase.STOPPING, BLOCK, Map.of(1, Phase.STOPPED)));
@@ -201,7 +201,7 @@ final class FencedTopicIT {
 
     @Test
     @DisplayName(
-            "F5: records cannot be deleted, not even while the partition is being made: the log decides, not who asks")
+            "Late client append: records cannot be deleted, not even while the partition is being made: the log decides, not who asks")
     void recordsOfAFencedTopicCannotBeDeleted() throws Exception {
         for (int i = 0; i < 40; i++) {
             TopicPartition partition = new TopicPartition("deleted-" + i, 0);
@@ -216,8 +216,8 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName("N17: one line per topic and minute, with a count and a client id")
-    void n17RefusalsDoNotFloodTheLog() throws Exception {
+    @DisplayName("Log flood: one line per topic and minute, with a count and a client id")
+    void refusalsDoNotFloodTheLog() throws Exception {
         Fences.create(cluster, "flood", 1, 3);
         int leader = Offsets.leader(cluster.admin(), "flood", 0);
         try (Producer<String, String> producer = Clients.plain(bootstrap, "1")) {

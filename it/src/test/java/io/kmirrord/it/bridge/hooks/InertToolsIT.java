@@ -32,8 +32,8 @@ final class InertToolsIT {
     private static final List<Path> TOOLS = KafkaClassPath.tools(Versions.DEFAULT);
 
     @Test
-    @DisplayName("R13: tools print the same, and touch neither socket nor disk")
-    void r13ToolsDoNotNoticeTheAgent() throws Exception {
+    @DisplayName("Agent in Kafka tools: tools print the same, and touch neither socket nor disk")
+    void toolsDoNotNoticeTheAgent() throws Exception {
         BridgeCluster cluster =
                 BridgeCluster.start(CLUSTERS, "one", KafkaCluster.builder().brokers(1));
         String bootstrap = cluster.kafka().bootstrapServers();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent jar as a program, before an upgrade. */
-@DisplayName("R3: java -jar storage-bridge.jar check LIBS_DIR")
+@DisplayName("Unsupported broker: java -jar storage-bridge.jar check LIBS_DIR")
 final class OfflineCheckIT {
     @TempDir
     private Path libs;
@@ -35,7 +35,7 @@ final class OfflineCheckIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1", "4.4.0"})
-    void r3SupportedBrokersLink(String version) throws Exception {
+    void supportedBrokersLink(String version) throws Exception {
         copyJars(version);
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).as(run.toString()).isZero();
@@ -47,7 +47,7 @@ final class OfflineCheckIT {
     }
 
     @Test
-    void r3AnUnknownLineIsRefusedWithTheKnownOnes() throws Exception {
+    void anUnknownLineIsRefusedWithTheKnownOnes() throws Exception {
         copyJars("3.9.2");
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).isEqualTo(1);
@@ -55,7 +55,7 @@ final class OfflineCheckIT {
     }
 
     @Test
-    void r3EachMissingMemberIsALine() throws Exception {
+    void eachMissingMemberIsALine() throws Exception {
         copyJars("4.4.0");
         List<Path> storage;
         try (var files = Files.list(libs)) {

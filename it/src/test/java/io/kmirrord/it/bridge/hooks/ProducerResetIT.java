@@ -26,16 +26,16 @@ final class ProducerResetIT {
     private static final long LOCAL_PID = 7_000_001;
 
     @Test
-    @DisplayName("C3, F6, F9: no new record is taken for a repetition of a mirrored one, no repetition for a new one")
-    void c3HoldsOnEveryLeader() throws Exception {
+    @DisplayName("Mirrored producer state: no new record is taken for a repetition of a mirrored one, no repetition for a new one")
+    void holdsOnEveryLeader() throws Exception {
         forget("4.4.0");
     }
 
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1"})
-    @DisplayName("C3, F6, F9 on the other lines")
-    void c3HoldsOnTheOtherLines(String version) throws Exception {
+    @DisplayName("Mirrored producers are forgotten on the other broker lines, too")
+    void holdsOnTheOtherLines(String version) throws Exception {
         forget(version);
     }
 
@@ -61,7 +61,7 @@ final class ProducerResetIT {
                 .as("a repetition of what was stored here")
                 .isEqualTo(stored(first));
         assertThat(send(cluster, topic, LOCAL_PID, 0))
-                .as("F6: a live local producer is known on the new leader")
+                .as("Lost local producer state: a live local producer is known on the new leader")
                 .isEqualTo(stored(first + 3));
 
         KafkaNode leader = cluster.kafka().node(topic.leader());

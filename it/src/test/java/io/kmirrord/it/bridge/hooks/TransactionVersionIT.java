@@ -65,8 +65,8 @@ final class TransactionVersionIT {
 
     @ParameterizedTest
     @ValueSource(shorts = {2, 1, 0})
-    @DisplayName("F8: a refused transaction aborts, its id and producer stay usable, no stray marker lands")
-    void f8RefusedTransactionsLeaveNothing(short level) throws Exception {
+    @DisplayName("Markers at a fence: a refused transaction aborts, its id and producer stay usable, no stray marker lands")
+    void refusedTransactionsLeaveNothing(short level) throws Exception {
         finalizeAt(level);
         String name = "refused-" + level;
         TopicPartition fenced = new TopicPartition(name, 0);
@@ -104,7 +104,7 @@ final class TransactionVersionIT {
         assertNoErrorLine(name);
     }
 
-    /** N17: neither the leader nor the coordinator, which is the same broker here, has a word for each marker. */
+    /** Neither the leader nor the coordinator, which is the same broker here, has a word for each marker (hazards.md#log-flood). */
     private static void assertNoErrorLine(String topic) throws IOException {
         assertThat(Files.readAllLines(cluster.kafka().node(NODE).logFile()))
                 .anyMatch(line -> line.contains(topic))
@@ -114,8 +114,8 @@ final class TransactionVersionIT {
 
     @ParameterizedTest
     @ValueSource(shorts = {2, 1, 0})
-    @DisplayName("F8: a marker after the fence is swallowed, its transaction ended by the stop, its producer goes on")
-    void f8MarkersOfOlderTransactionsAreSwallowed(short level) throws Exception {
+    @DisplayName("Markers at a fence: a marker after the fence is swallowed, its transaction ended by the stop, its producer goes on")
+    void markersOfOlderTransactionsAreSwallowed(short level) throws Exception {
         finalizeAt(level);
         String name = "older-" + level;
         createOpen(name);
@@ -155,8 +155,8 @@ final class TransactionVersionIT {
 
     @ParameterizedTest
     @ValueSource(shorts = {2, 1, 0})
-    @DisplayName("F12: a transaction that meets a stop under way waits for it, and commits")
-    void f12TransactionsWaitForAStop(short level) throws Exception {
+    @DisplayName("Producers during a stop: a transaction that meets a stop under way waits for it, and commits")
+    void transactionsWaitForAStop(short level) throws Exception {
         finalizeAt(level);
         String name = "waiting-" + level;
         Mirrored topic = Mirrored.create(cluster, name, 1);

@@ -28,8 +28,8 @@ final class UnsupportedBrokerIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("R3: the broker serves, the bridge refuses everything with the list, and says what it cannot hold")
-    void r3UnsupportedBrokersServeAndTheBridgeRefusesWithTheList() throws Exception {
+    @DisplayName("Unsupported broker: the broker serves, the bridge refuses everything with the list, and says what it cannot hold")
+    void unsupportedBrokersServeAndTheBridgeRefusesWithTheList() throws Exception {
         BridgeCluster cluster =
                 BridgeCluster.start(CLUSTERS, "one", KafkaCluster.builder().brokers(1));
         UUID id = Fences.create(cluster, "mirrored", 1, 1);

@@ -58,8 +58,8 @@ final class LiveProducersIT {
 
     @Test
     @DisplayName(
-            "C3, F9: idempotent and TV2 producers with the ids of mirrored ones, through leader changes and a kill")
-    void c3LiveProducersLoseAndRepeatNothing() throws Exception {
+            "Mirrored producer state: idempotent and TV2 producers with the ids of mirrored ones, through leader changes and a kill")
+    void liveProducersLoseAndRepeatNothing() throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, "live");
         long end = mirrorEveryId(topic);
         long mark = Steps.stop(bridges, topic);
@@ -102,7 +102,7 @@ final class LiveProducersIT {
 
     @Test
     @DisplayName("F6c: producer snapshots that are corrupt after kill -9 bring no mirrored producer back")
-    void f6CorruptSnapshotsAreRebuiltWithoutTheMirroredProducers() throws Exception {
+    void corruptSnapshotsAreRebuiltWithoutTheMirroredProducers() throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, "snapshot");
         topic.begin();
         long end = topic.append(

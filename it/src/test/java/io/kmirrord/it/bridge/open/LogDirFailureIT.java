@@ -29,8 +29,8 @@ final class LogDirFailureIT {
 
     @Test
     @DisplayName(
-            "R12: an append that meets a broken log dir fails with STORAGE_ERROR; the broker and the other dir go on")
-    void r12ABrokenLogDirFailsItsPartitionsAlone() throws Exception {
+            "Full disk: an append that meets a broken log dir fails with STORAGE_ERROR; the broker and the other dir go on")
+    void aBrokenLogDirFailsItsPartitionsAlone() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "dirs", KafkaCluster.builder().version("4.4.0").logDirsPerBroker(2));
         KafkaNode node = bridges.kafka().node(NODE);

@@ -38,9 +38,9 @@ final class MetadataUpgradeIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("F22: fences stay in force through an upgrade of the metadata version and kill -9 of all nodes")
+    @DisplayName("Unsupported metadata version: fences stay in force through an upgrade of the metadata version and kill -9 of all nodes")
     @Tag("long")
-    void f22FencesSurviveAnUpgradeOfTheMetadataVersion() throws Exception {
+    void fencesSurviveAnUpgradeOfTheMetadataVersion() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS,
                 "upgrade",

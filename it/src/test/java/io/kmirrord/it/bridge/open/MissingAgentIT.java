@@ -33,8 +33,8 @@ final class MissingAgentIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("R1, R2: what a leader without agent took is named by its offset once the agent is back")
-    void r2AWriteTakenByALeaderWithoutAgentIsFoundAndNamed() throws Exception {
+    @DisplayName("Missing agent: what a leader without agent took is named by its offset once the agent is back")
+    void aWriteTakenByALeaderWithoutAgentIsFoundAndNamed() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));
         MirrorTopic written = mirrored(bridges, "written");

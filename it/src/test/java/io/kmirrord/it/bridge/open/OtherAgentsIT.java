@@ -73,7 +73,7 @@ final class OtherAgentsIT {
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
     @Tag("long")
-    void r13AnotherAgentBeforeOrAfterTheBridgeChangesNothing(String order) throws Exception {
+    void anotherAgentBeforeOrAfterTheBridgeChangesNothing(String order) throws Exception {
         String option = "-javaagent:" + otherAgent(CLUSTERS.dir().resolve("agent-" + order));
         KafkaClusterBuilder builder = KafkaCluster.builder().version("4.4.0");
         // JAVA_TOOL_OPTIONS come before JDK_JAVA_OPTIONS, which hold the bridge, and the command line comes last.
@@ -119,7 +119,7 @@ final class OtherAgentsIT {
             bridges.kafka().node(NODE).start();
             topic.awaitLeader();
             assertThat(topic.leaderState().epochs())
-                    .as("F7: no entry of its own")
+                    .as("Empty leader epoch: no entry of its own")
                     .hasSize(1);
             long mark = Steps.stop(bridges, topic);
             assertThat(Clients.send(producer, "orders", 0, "open")).isEqualTo(mark + 1);

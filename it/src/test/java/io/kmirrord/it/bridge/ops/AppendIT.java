@@ -49,7 +49,7 @@ final class AppendIT {
     }
 
     @Test
-    void f14OfTwoTokensTheNewerWins() throws BridgeException {
+    void ofTwoTokensTheNewerWins() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "two-tokens");
         Request.Begin begin = new Request.Begin(topic.ref(), topic.partition(), MirrorTopic.FIRST_EPOCH, -1);
         long sleeper = bridges.call(NODE, begin, Response.Begun.class).token();
@@ -70,7 +70,7 @@ final class AppendIT {
     }
 
     @Test
-    void f14ATokenDiesWithCutRestartStopAndEpoch() throws BridgeException {
+    void aTokenDiesWithCutRestartStopAndEpoch() throws BridgeException {
         MirrorTopic topic = begun("token-deaths");
         topic.append(0, Batches.plain(0, 2, 1, "x"), Batches.plain(2, 2, 1, "y"));
         topic.truncate(2, 1);
@@ -98,7 +98,7 @@ final class AppendIT {
     }
 
     @Test
-    void f27OffsetsMustMeetTheEndOfTheLogButForCompactionGaps() throws BridgeException {
+    void offsetsMustMeetTheEndOfTheLogButForCompactionGaps() throws BridgeException {
         MirrorTopic topic = begun("gaps");
         topic.append(0, Batches.plain(0, 5, 1, "x"));
         BridgeException wrongEnd = topic.refusedAppend(4, Batches.plain(5, 1, 1, "x"));
@@ -176,7 +176,7 @@ final class AppendIT {
     }
 
     @Test
-    void r2AForeignWriteIsNamedByItsOffset() throws BridgeException {
+    void aForeignWriteIsNamedByItsOffset() throws BridgeException {
         MirrorTopic topic = begun("foreign");
         topic.append(0, Batches.plain(0, 3, 4, "x"));
         topic.phase(Phase.STOPPING, -1);
@@ -207,7 +207,7 @@ final class AppendIT {
     }
 
     @Test
-    void r8NoOperationTouchesATopicThatIsNotFencedForItsMirror() throws Exception {
+    void noOperationTouchesATopicThatIsNotFencedForItsMirror() throws Exception {
         MirrorTopic fenced = begun("fenced");
         fenced.append(0, Batches.plain(0, 2, 1, "x"));
         try (Admin admin = bridges.kafka().admin()) {
@@ -260,7 +260,7 @@ final class AppendIT {
     }
 
     @Test
-    void n7AppendsCountAsBytesAndMessagesIn() throws Exception {
+    void appendsCountAsBytesAndMessagesIn() throws Exception {
         MirrorTopic topic = begun("meters");
         ByteBuffer batch = Batches.plain(0, 9, 1, "x");
         topic.append(0, batch);

@@ -64,7 +64,7 @@ final class ControllerIT {
     }
 
     @Test
-    void f11AFenceOnlyMovesForwards() throws BridgeException {
+    void aFenceOnlyMovesForwards() throws BridgeException {
         UUID id = UUID.randomUUID();
         bridges.write(create(id, "forwards", 5, fence(3, Phase.MIRRORING), Map.of()));
         long first = bridges.atController(new Request.PutFence(id, fence(3, Phase.STOPPING)), Response.Written.class)
@@ -111,7 +111,7 @@ final class ControllerIT {
     }
 
     @Test
-    void f18EpochsRiseInBoundedStepsAndNeverFall() throws BridgeException {
+    void epochsRiseInBoundedStepsAndNeverFall() throws BridgeException {
         UUID id = UUID.randomUUID();
         MirrorRef ref = new MirrorRef("mirror", 1);
         bridges.write(create(id, "steps", 5, fence(1, Phase.MIRRORING), Map.of()));
@@ -175,7 +175,7 @@ final class ControllerIT {
     }
 
     @Test
-    void f16AnIdThatWasUsedBeforeWaitsForEveryBroker() throws Exception {
+    void anIdThatWasUsedBeforeWaitsForEveryBroker() throws Exception {
         UUID id = UUID.randomUUID();
         bridges.write(create(id, "twice", 5, fence(1, Phase.MIRRORING), Map.of()));
         int highest = (1 << 20) + 7;

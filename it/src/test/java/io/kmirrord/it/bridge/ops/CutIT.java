@@ -135,7 +135,7 @@ final class CutIT {
     }
 
     @Test
-    void f17ACutThatLeavesNoEpochIsARestart() throws BridgeException {
+    void aCutThatLeavesNoEpochIsARestart() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "no-epoch");
         topic.begin();
         topic.append(0, Batches.plain(0, 4, 1, "x"), Batches.plain(4, 4, 1, "y"));
@@ -158,7 +158,7 @@ final class CutIT {
     }
 
     @Test
-    void f23AppendsOfCutEpochsWaitForAPausedReplicaAndHigherOnesNeedNot() throws BridgeException {
+    void appendsOfCutEpochsWaitForAPausedReplicaAndHigherOnesNeedNot() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "paused");
         topic.begin();
         topic.append(0, Batches.plain(0, 4, 1, "x"), Batches.plain(4, 4, 3, "y"));
@@ -192,7 +192,7 @@ final class CutIT {
     }
 
     @Test
-    void f2ACutThatTheNextLeaderRepeatsWaitsForEveryReplica() throws BridgeException {
+    void aCutThatTheNextLeaderRepeatsWaitsForEveryReplica() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "successor");
         topic.begin();
         topic.append(0, Batches.plain(0, 4, 1, "x"), Batches.plain(4, 4, 1, "y"));
@@ -237,7 +237,7 @@ final class CutIT {
     }
 
     @Test
-    void f2WithAReplicaAwayOnlyHigherEpochsMayFollowAndItHealsItself() throws BridgeException {
+    void withAReplicaAwayOnlyHigherEpochsMayFollowAndItHealsItself() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(bridges, "away");
         topic.begin();
         topic.append(0, Batches.plain(0, 6, 2, "common"), Batches.plain(6, 3, 3, "a"), Batches.plain(9, 2, 3, "b"));
@@ -302,7 +302,7 @@ final class CutIT {
     }
 
     @Test
-    void f3WhereCompactionPassedTheCutThePartitionIsCopiedInFull() throws BridgeException {
+    void whereCompactionPassedTheCutThePartitionIsCopiedInFull() throws BridgeException {
         MirrorTopic topic = MirrorTopic.create(
                 bridges,
                 "compacted",

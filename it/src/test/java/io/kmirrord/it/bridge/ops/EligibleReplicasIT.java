@@ -64,8 +64,8 @@ final class EligibleReplicasIT {
     }
 
     @Test
-    @DisplayName("F2: an eligible member counts as a replica: no cut below its epochs, and it heals above them")
-    void f2AnEligibleMemberCountsAsAReplica() throws Exception {
+    @DisplayName("Replica that missed a cut: an eligible member counts as a replica: no cut below its epochs, and it heals above them")
+    void anEligibleMemberCountsAsAReplica() throws Exception {
         Case started = leaveOneInSync("counts");
         MirrorTopic topic = started.topic;
         BridgeException sameEpoch = bridges.refusal(started.leader, topic.truncateRequest(6, 3));
@@ -92,8 +92,8 @@ final class EligibleReplicasIT {
 
     @Test
     @Tag("long")
-    @DisplayName("F2: an eligible member that leads after the cut brings back what was cut, alike on all; cut again")
-    void f2AnEligibleMemberThatLeadsUndoesTheCutAlike() throws Exception {
+    @DisplayName("Replica that missed a cut: an eligible member that leads after the cut brings back what was cut, alike on all; cut again")
+    void anEligibleMemberThatLeadsUndoesTheCutAlike() throws Exception {
         Case started = leaveOneInSync("leads");
         MirrorTopic topic = started.topic;
         topic.ensureEpoch(2 * LOCAL);

@@ -51,8 +51,8 @@ final class EpochStormIT {
 
     @Test
     @Tag("long")
-    @DisplayName("R9: 12,000 raised epochs cost no broker its session and no producer a record")
-    void r9HeartbeatsAndProducersGetThrough() throws Exception {
+    @DisplayName("Metadata overload: 12,000 raised epochs cost no broker its session and no producer a record")
+    void heartbeatsAndProducersGetThrough() throws Exception {
         BridgeCluster cluster = BridgeCluster.start(
                 CLUSTERS,
                 "storm",

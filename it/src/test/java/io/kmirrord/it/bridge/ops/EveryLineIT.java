@@ -75,7 +75,7 @@ final class EveryLineIT {
         Response.PartitionDescription fresh = topic.leaderState();
         assertThat(fresh.leaderEpoch()).isEqualTo(MirrorTopic.FIRST_EPOCH);
         assertThat(fresh.segmentBytes()).isEqualTo(1 << 20);
-        assertThat(fresh.epochs()).as("F7: no epoch-start entry").isEmpty();
+        assertThat(fresh.epochs()).as("Empty leader epoch: no epoch-start entry").isEmpty();
 
         topic.begin();
         Response.Appended appended = topic.append(
@@ -149,7 +149,7 @@ final class EveryLineIT {
         }
     }
 
-    /** F8, N17: the transaction ends, nothing is written, and no broker logs an error about it. */
+    /** The transaction ends, nothing is written, and no broker logs an error about it (hazards.md#markers-at-a-fence, hazards.md#log-flood). */
     private static void swallowAMarker(BridgeCluster bridges) throws Exception {
         String name = "begun-here";
         Uuid id = bridges.admin()

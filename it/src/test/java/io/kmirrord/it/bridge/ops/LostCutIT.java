@@ -29,15 +29,15 @@ final class LostCutIT {
 
     @ParameterizedTest
     @ValueSource(strings = "4.4.0")
-    @DisplayName("F2: a leader that comes back with epochs above all of its successor's log takes over that log")
-    void f2AFormerLeaderWithHigherEpochsHealsItself(String version) throws Exception {
+    @DisplayName("Replica that missed a cut: a leader that comes back with epochs above all of its successor's log takes over that log")
+    void aFormerLeaderWithHigherEpochsHealsItself(String version) throws Exception {
         healsItself(version);
     }
 
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1"})
-    void f2AFormerLeaderWithHigherEpochsHealsItselfOnTheOtherLines(String version) throws Exception {
+    void aFormerLeaderWithHigherEpochsHealsItselfOnTheOtherLines(String version) throws Exception {
         healsItself(version);
     }
 

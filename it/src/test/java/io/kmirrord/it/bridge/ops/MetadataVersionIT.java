@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Brokers 4.4.0 on older metadata versions (F22), many partitions at once (R9) and a full disk (R12). */
+/** Brokers 4.4.0 on older metadata versions (hazards.md#unsupported-metadata-version), many partitions at once (hazards.md#metadata-overload) and a full disk (hazards.md#full-disk). */
 @Tag("long")
 final class MetadataVersionIT {
     private static final int NODE = 1;
@@ -30,7 +30,7 @@ final class MetadataVersionIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"4.0-IV0", "4.1-IV1"})
-    void f22RecordsAreWrittenAtTheFinalizedVersionAndSurviveAKill(String metadataVersion) throws BridgeException {
+    void recordsAreWrittenAtTheFinalizedVersionAndSurviveAKill(String metadataVersion) throws BridgeException {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS,
                 "mv-" + metadataVersion,
@@ -54,7 +54,7 @@ final class MetadataVersionIT {
     }
 
     @Test
-    void f22AnUntriedMetadataVersionIsRefusedByEveryOperationOfTheController() throws BridgeException {
+    void anUntriedMetadataVersionIsRefusedByEveryOperationOfTheController() throws BridgeException {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "mv-3.9", KafkaCluster.builder().version("4.4.0").metadataVersion("3.9-IV0"));
         BridgeException refusal = bridges.refusedByController(new Request.ReserveProducerIds(70_000));
@@ -63,7 +63,7 @@ final class MetadataVersionIT {
     }
 
     @Test
-    void r9ManyPartitionsAreRaisedInPiecesAndR12AFullDiskHoldsAppends() throws BridgeException {
+    void manyPartitionsAreRaisedInPiecesAndAFullDiskHoldsAppends() throws BridgeException {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS,
                 "many",

@@ -36,7 +36,7 @@ final class ReassignedReplicaIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    void f16AReplicaReassignedAwayAndBackHealsItselfUnderHigherEpochs() throws Exception {
+    void aReplicaReassignedAwayAndBackHealsItselfUnderHigherEpochs() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "reassigned", KafkaCluster.builder().brokers(3));
         try (Admin admin = bridges.kafka().admin()) {
@@ -76,8 +76,8 @@ final class ReassignedReplicaIT {
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1", "4.4.0"})
-    @DisplayName("F16: a replica reassigned away and back around a cut starts anew, whatever the epochs")
-    void f16AReplicaReassignedAwayAndBackStartsAnewUnderTheSameEpochs(String version) throws Exception {
+    @DisplayName("Returning replica: a replica reassigned away and back around a cut starts anew, whatever the epochs")
+    void aReplicaReassignedAwayAndBackStartsAnewUnderTheSameEpochs(String version) throws Exception {
         startsAnew(version);
     }
 

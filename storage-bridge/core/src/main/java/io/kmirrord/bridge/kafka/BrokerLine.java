@@ -20,7 +20,7 @@ public interface BrokerLine {
 
     /**
      * Returns the metadata versions whose records this adapter was tried with, such as {@code 4.1-IV1}; on a cluster
-     * at any other one the bridge writes nothing (F22).
+     * at any other one the bridge writes nothing (hazards.md#unsupported-metadata-version).
      */
     Set<String> metadataVersions();
 

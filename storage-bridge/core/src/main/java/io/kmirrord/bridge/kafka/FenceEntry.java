@@ -25,7 +25,7 @@ record FenceEntry(String text, @Nullable Fence fence) {
     /**
      * Returns true if the epochs of the log are the source's alone, so that an entry of this cluster's own is dropped.
      * Not while PREPARING: the log still holds local epochs, and a follower with a newer one than the leader's newest
-     * entry would ask in vain for ever (F7).
+     * entry would ask in vain for ever (hazards.md#empty-leader-epoch).
      */
     boolean hasSourceEpochsOnly(int partition) {
         Phase phase = phaseOf(partition);

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The gate before every append at a leader, under the partition's read lock: whatever passed the first hook long ago
- * is decided anew by the fence of now (F5). Thread-safe.
+ * is decided anew by the fence of now (hazards.md#late-client-append). Thread-safe.
  */
 final class Gate {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.gate");
@@ -83,7 +83,7 @@ final class Gate {
     /**
      * The coordinator gets the answer that its marker is written: it is done with this partition then, and neither side logs
      * anything, whereas each exception that has the same effect costs an ERROR line here and another line there, once
-     * per refused transaction below TV2 (N17). Any other writer of a marker, such as an operator's tool, gets the error.
+     * per refused transaction below TV2 (hazards.md#log-flood). Any other writer of a marker, such as an operator's tool, gets the error.
      */
     private Object swallow(UnifiedLog log, String reason) {
         refusals.refused(log.topicPartition().topic(), "a transaction marker", reason);

@@ -4,15 +4,15 @@ package io.kmirrord.bridge.kafka;
 import io.kmirrord.bridge.wire.Phase;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 
-/** Decision on an append at the leader of a topic that has a fence (design 5.2). */
+/** Decision on an append at the leader of a topic that has a fence. */
 enum GateDecision {
     /** Append. */
     PASS,
-    /** Forget the producers of the mirrored part if this leadership did not yet (C3), then append. */
+    /** Forget the producers of the mirrored part if this leadership did not yet (hazards.md#mirrored-producer-state), then append. */
     RESET_AND_PASS,
     /** POLICY_VIOLATION: the client gets this error, and does not try again. */
     REFUSE,
-    /** NOT_ENOUGH_REPLICAS: producers try again unseen until the partition opens (F12). */
+    /** NOT_ENOUGH_REPLICAS: producers try again unseen until the partition opens (hazards.md#producers-during-a-stop). */
     DELAY,
     /**
      * Answered as if the marker were written: the transaction coordinator goes on without asking again. Never a

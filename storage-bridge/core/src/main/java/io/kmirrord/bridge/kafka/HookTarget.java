@@ -46,7 +46,7 @@ public interface HookTarget {
         return null;
     }
 
-    /** Returns true if {@code makeLeader} must not record the start of its epoch in this log (F7). */
+    /** Returns true if {@code makeLeader} must not record the start of its epoch in this log (hazards.md#empty-leader-epoch). */
     default boolean skipsEpochStart(Object log) {
         return false;
     }
@@ -77,7 +77,7 @@ public interface HookTarget {
     /**
      * Before a log start is raised; returns what to throw instead, or null to go on. A client's DeleteRecords comes
      * here under the partition's read lock, so that the fence of now decides, and the log exists: a request may have
-     * waited while its partition was being made, or fenced (F5).
+     * waited while its partition was being made, or fenced (hazards.md#late-client-append).
      *
      * @param reason the LogStartOffsetIncrementReason
      */

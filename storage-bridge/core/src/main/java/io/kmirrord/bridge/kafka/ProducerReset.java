@@ -10,11 +10,11 @@ import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * Forgets what producers wrote in the mirrored part of a log (C3), in memory and idempotent. A batch that is
+ * Forgets what producers wrote in the mirrored part of a log (hazards.md#mirrored-producer-state), in memory and idempotent. A batch that is
  * remembered makes the leader take a new batch of the same producer id, epoch and sequence for a repetition: the
  * client gets "stored" and its record is nowhere.
  *
- * <p>Below the mark nothing may be remembered, at or above it everything must (F6): so entries are cleaned batch by
+ * <p>Below the mark nothing may be remembered, at or above it everything must (hazards.md#lost-local-producer-state): so entries are cleaned batch by
  * batch, and forgotten when no batch is left. Producers with an open transaction stay: it began above the mark, since
  * a stop aborts all others.
  *

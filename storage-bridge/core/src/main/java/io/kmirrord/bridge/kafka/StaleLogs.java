@@ -21,7 +21,7 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Empties the log of a replica that was taken off the assignment and put back while its broker was down, or did not
- * look (F16). Kafka removes a log whose replica is not assigned when it meets it, and takes any other for a good one;
+ * look (hazards.md#returning-replica). Kafka removes a log whose replica is not assigned when it meets it, and takes any other for a good one;
  * under a cut in between the log holds what was cut, which nothing tells from what followed if the epochs are the
  * same. Called by the thread that applies metadata.
  */

@@ -14,7 +14,7 @@ import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.junit.jupiter.api.Test;
 
-/** F16: whose logs are good, step by step as the assignment changes. */
+/** Whose logs are good, step by step as the assignment changes (hazards.md#returning-replica). */
 final class KnownReplicasTest {
     private static final KnownReplicas BOTH = KnownReplicas.allOf(List.of(1, 2));
 
@@ -49,7 +49,7 @@ final class KnownReplicasTest {
     }
 
     @Test
-    void f16AReplicaThatLeftAndComesBackJoinsUntilItIsInSync() {
+    void aReplicaThatLeftAndComesBackJoinsUntilItIsInSync() {
         KnownReplicas first = KnownReplicas.next(null, partition(1, 5, List.of(1), 1, 2));
         assertThat(first).as("dead ones too: they heal by their epochs").isEqualTo(BOTH);
         KnownReplicas left = KnownReplicas.next(first, partition(1, 6, List.of(1), 1));
@@ -83,7 +83,7 @@ final class KnownReplicasTest {
     }
 
     @Test
-    void f16TheLogOfAJoiningReplicaIsEmptiedOncePerJoining() {
+    void theLogOfAJoiningReplicaIsEmptiedOncePerJoining() {
         PartitionRegistration now = partition(1, 9, List.of(1, 2), 1, 2, 3);
         assertThat(KnownReplicas.judge(joining(3, 7), now, 3, KnownReplicas.TRUSTED))
                 .isEqualTo(Verdict.EMPTY);

@@ -14,7 +14,7 @@ final class RefusalLogTest {
     }
 
     @Test
-    void n17OneLinePerTopicAndMinuteWithCountAndClient() {
+    void oneLinePerTopicAndMinuteWithCountAndClient() {
         assertThat(refuse("a", 0)).contains("refused 1 writes").contains("'a'").contains("client 'app-7'");
         for (int i = 1; i <= 50_000; i++) {
             assertThat(refuse("a", i)).isNull();

@@ -46,7 +46,7 @@ final class LinkCheckTest {
     }
 
     @Test
-    void r3ListsEveryMemberThatIsMissing() throws IOException {
+    void listsEveryMemberThatIsMissing() throws IOException {
         byte[] without = new ByteBuddy()
                 .redefine(TopicPartition.class)
                 .visit(new MemberRemoval().stripMethods(ElementMatchers.named("topic")))

@@ -28,11 +28,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the folder of the socket, and the files that may never be removed there. */
 @Timeout(60)
 class SocketFileTest {
-    /** N6: re-created within 5 s. */
+    /** Re-created within 5 s (hazards.md#socket-access). */
     private static final long RECREATE_NS = TimeUnit.SECONDS.toNanos(5);
 
     @Test
-    void n6aVanishedSocketIsMadeAgainWithinFiveSecondsAndConnectionsStay() throws Exception {
+    void aVanishedSocketIsMadeAgainWithinFiveSecondsAndConnectionsStay() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             RawPeer before = fixture.raw().hello();
             Files.delete(fixture.socket);
@@ -47,7 +47,7 @@ class SocketFileTest {
     }
 
     @Test
-    void n6aVanishedDirectoryIsMadeAgainWithItsModeAndGroup() throws Exception {
+    void aVanishedDirectoryIsMadeAgainWithItsModeAndGroup() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             Path run = fixture.socket.getParent();
             Files.setAttribute(run, "unix:mode", 02710);
@@ -73,7 +73,7 @@ class SocketFileTest {
     }
 
     @Test
-    void r13aSocketThatAnswersIsNeverUnlinkedAndTakenOverOnlyOnceItIsDead() throws Exception {
+    void aSocketThatAnswersIsNeverUnlinkedAndTakenOverOnlyOnceItIsDead() throws Exception {
         try (Chunk place = new Chunk()) {
             ServerSocketChannel other = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
             other.bind(UnixDomainSocketAddress.of(place.socket), 1);

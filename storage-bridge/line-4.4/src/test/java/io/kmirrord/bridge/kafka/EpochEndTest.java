@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** F2 on the broker's own log and epochs. */
+/** Tests the end of an epoch after a missed cut, on the broker's own log and epochs. */
 final class EpochEndTest {
     private static final int ABOVE = 1 << 20;
 
@@ -31,7 +31,7 @@ final class EpochEndTest {
     }
 
     @Test
-    void f2AnEpochAboveAllOthersEndsWhereTheHighestDoes() {
+    void anEpochAboveAllOthersEndsWhereTheHighestDoes() {
         real.mirrored(2, 50, 0);
         real.mirrored(3, 50, 3);
         assertThat(real.log.endOffsetForEpoch(ABOVE)).as("stock Kafka").isEmpty();

@@ -91,7 +91,7 @@ final class GateTest {
     }
 
     @Test
-    void f8MarkersAreAppendedBeforeTheCutAndNeverAnsweredWithARetriableError() throws IOException {
+    void markersAreAppendedBeforeTheCutAndNeverAnsweredWithARetriableError() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             fence("PREPARING", -1, "");
             assertThat(gate.decide(real.log, 1, AppendOrigin.COORDINATOR)).isNull();
@@ -104,7 +104,7 @@ final class GateTest {
     }
 
     @Test
-    void n17ACoordinatorIsToldThatItsMarkerIsWrittenSoThatNobodyLogsAnError() throws IOException {
+    void aCoordinatorIsToldThatItsMarkerIsWrittenSoThatNobodyLogsAnError() throws IOException {
         Gate ofCoordinator = gateServing(() -> "broker-1-txn-marker-sender");
         Gate ofOperator = gateServing(() -> "adminclient-1");
         try (RealLog real = new RealLog(dir, "orders")) {
@@ -158,7 +158,7 @@ final class GateTest {
     }
 
     @Test
-    void f13ExceptionsOpenOnePartitionAlone() throws IOException {
+    void exceptionsOpenOnePartitionAlone() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             fence("STOPPING", STOP_EPOCH, "0=STOPPED");
             assertThat(gate.decide(real.log, STOP_EPOCH, AppendOrigin.CLIENT)).isNull();
@@ -205,7 +205,7 @@ final class GateTest {
     }
 
     @Test
-    void c3ResetsOncePerLogInstanceLeadershipAndGeneration() throws IOException {
+    void resetsOncePerLogInstanceLeadershipAndGeneration() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             real.mirrored(3, 50, 0);
             fence("STOPPED", STOP_EPOCH, "");

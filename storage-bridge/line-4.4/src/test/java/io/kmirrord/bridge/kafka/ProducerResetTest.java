@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** C3 on the broker's own log and producer state. */
+/** Tests that mirrored producers are forgotten, on the broker's own log and producer state. */
 final class ProducerResetTest {
     private static final int SOURCE_EPOCH = 3;
     private static final int STOP_EPOCH = 1 << 20;
@@ -47,7 +47,7 @@ final class ProducerResetTest {
     }
 
     @Test
-    void c3ForgetsProducersOfTheMirroredPart() {
+    void forgetsProducersOfTheMirroredPart() {
         real.mirrored(SOURCE_EPOCH, 50, 0);
         real.mirrored(SOURCE_EPOCH, 51, 0);
         real.mark(STOP_EPOCH, System.currentTimeMillis());
@@ -57,7 +57,7 @@ final class ProducerResetTest {
     }
 
     @Test
-    void c3ForgetsTheMirroredBatchesOfAProducerThatAlsoWroteHere() {
+    void forgetsTheMirroredBatchesOfAProducerThatAlsoWroteHere() {
         real.mirrored(SOURCE_EPOCH, 50, 0);
         real.mirrored(SOURCE_EPOCH, 50, 3);
         real.mirrored(SOURCE_EPOCH, 50, 6);
@@ -69,7 +69,7 @@ final class ProducerResetTest {
     }
 
     @Test
-    void f6LiveLocalProducersAreNotForgotten() {
+    void liveLocalProducersAreNotForgotten() {
         real.mirrored(SOURCE_EPOCH, 50, 0);
         real.mark(STOP_EPOCH, System.currentTimeMillis());
         real.client(STOP_EPOCH, 60, 0);
@@ -98,7 +98,7 @@ final class ProducerResetTest {
     }
 
     @Test
-    void f9MirroredEntriesWithoutBatchesGo() {
+    void mirroredEntriesWithoutBatchesGo() {
         real.mirroredTransaction(SOURCE_EPOCH, 80, (short) 4, false, 0);
         real.mirroredMarker(SOURCE_EPOCH, 80, (short) 5, LONG_AGO);
         real.mark(STOP_EPOCH, LONG_AGO + 1);

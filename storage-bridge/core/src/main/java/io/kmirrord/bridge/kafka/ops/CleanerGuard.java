@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a cut from losing keys: where the cleaner has passed the cut, it has removed records in favour of ones that
- * the cut would remove (F3). Thread-safe.
+ * the cut would remove (hazards.md#cut-after-compaction). Thread-safe.
  */
 final class CleanerGuard {
     private final BrokerNode node;

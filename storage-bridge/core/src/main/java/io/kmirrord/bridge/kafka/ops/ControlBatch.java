@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
 final class ControlBatch {
     /** ABORT, org.apache.kafka.common.record.ControlRecordType. */
     private static final short TYPE_ABORT = 0;
-    /** MIRROR_PID_RESET of KIP-1279: types 0 to 6 are Kafka's up to 4.4 (F28). */
+    /** MIRROR_PID_RESET of KIP-1279: types 0 to 6 are Kafka's up to 4.4 (hazards.md#stop-mark-format). */
     private static final short TYPE_MIRROR_PID_RESET = 7;
 
     private static final short KEY_VERSION = 0;

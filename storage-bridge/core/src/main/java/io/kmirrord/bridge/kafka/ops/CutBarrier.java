@@ -8,9 +8,9 @@ import java.util.Map;
 
 /**
  * Finds out when no follower can still append what a cut removed: a response with the old data may be on its way while the leader has the
- * follower at the cut already (bridge.md section 3).
+ * follower at the cut already.
  *
- * <p>No clock (F23): each fetch of a follower puts a new state object in place of the old one. A fetch may have read
+ * <p>No clock (hazards.md#proof-of-a-cut): each fetch of a follower puts a new state object in place of the old one. A fetch may have read
  * before the cut and be recorded after it, since Kafka reads under the partition's lock and records after it (Partition
  * .fetchRecords). The fetch after that one was sent later, so two changes since the cut always suffice. One suffices
  * where the follower had fetched above the cut: it comes back to the cut only after it truncated.

@@ -21,7 +21,7 @@ import scala.Option;
 
 /**
  * TRUNCATE, and what every cut checks. Checks, the snapshot of the followers and the cut are one section under the
- * partition's write lock (F23). Thread-safe.
+ * partition's write lock (hazards.md#proof-of-a-cut). Thread-safe.
  */
 final class CutOps {
     private static final Set<Phase> CUTTABLE = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
@@ -102,7 +102,7 @@ final class CutOps {
         return new Response.Cut(log.logEndOffset(), cut);
     }
 
-    /** Begins the barrier of an earlier leader, which ended with it (F2), and may have cut any epoch below the present one. */
+    /** Begins the barrier of an earlier leader, which ended with it (hazards.md#replica-that-missed-a-cut), and may have cut any epoch below the present one. */
     private static void repeatBarrier(Replica replica, long end, int leaderEpoch) {
         replica.lagging();
         CutBarrier present = replica.slot().barrier();
@@ -135,7 +135,7 @@ final class CutOps {
         }
     }
 
-    /** Below or at its start, or down to no epoch at all, the log could not be distinguished from others' (F17). */
+    /** Below or at its start, or down to no epoch at all, the log could not be distinguished from others' (hazards.md#cut-without-an-epoch). */
     private static void checkNeedsNoRestart(Replica replica, UnifiedLog log, List<EpochEntry> epochs, long offset)
             throws BridgeException {
         if (offset <= log.logStartOffset() || Epochs.emptiedBy(epochs, offset)) {
@@ -175,7 +175,7 @@ final class CutOps {
     }
 
     /**
-     * A replica that is not assigned may come back with the log that it has now (F16): it is distinguished from the others
+     * A replica that is not assigned may come back with the log that it has now (hazards.md#returning-replica): it is distinguished from the others
      * by what the controller recorded of them, so that must be up to date before the log is changed.
      */
     static void checkAllKnown(Replica replica, String why) throws BridgeException {

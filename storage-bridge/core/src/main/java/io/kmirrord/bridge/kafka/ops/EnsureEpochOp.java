@@ -25,7 +25,7 @@ import org.apache.kafka.server.common.MetadataVersion;
 
 /**
  * ENSURE_EPOCH: rewrites the record of a partition as it is, with a higher leader epoch and the next partition epoch,
- * since brokers skip a record whose partition epoch did not grow. One event at a time, paced (R9); calls that come meanwhile
+ * since brokers skip a record whose partition epoch did not grow. One event at a time, paced (hazards.md#metadata-overload); calls that come meanwhile
  * share the next event, so that thousands of partitions that stop together do not wait for a commit each. Thread-safe.
  */
 final class EnsureEpochOp {

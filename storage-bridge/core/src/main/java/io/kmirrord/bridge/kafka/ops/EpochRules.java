@@ -4,7 +4,7 @@ package io.kmirrord.bridge.kafka.ops;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 
-/** Bounds for raising a leader epoch: it can never be lowered again (F18). Pure. */
+/** Bounds for raising a leader epoch: it can never be lowered again (hazards.md#corrupt-leader-epoch). Pure. */
 final class EpochRules {
     static final int MAX_EPOCH = 1 << 30;
     static final int MAX_STEP = 1 << 21;

@@ -43,12 +43,12 @@ final class Epochs {
         return highest;
     }
 
-    /** Returns true if a cut at the offset leaves no entry (F17). */
+    /** Returns true if a cut at the offset leaves no entry (hazards.md#cut-without-an-epoch). */
     static boolean emptiedBy(List<EpochEntry> entries, long offset) {
         return entries.isEmpty() || entries.get(0).startOffset() >= offset;
     }
 
-    /** Returns the first entry whose epoch is above the source's, null if all are the source's (R2). */
+    /** Returns the first entry whose epoch is above the source's, null if all are the source's (hazards.md#missing-agent). */
     static @Nullable EpochEntry foreign(List<EpochEntry> entries, int sourceLeaderEpoch) {
         for (EpochEntry entry : entries) {
             if (entry.epoch() > sourceLeaderEpoch) {

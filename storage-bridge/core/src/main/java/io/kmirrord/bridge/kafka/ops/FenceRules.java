@@ -8,7 +8,7 @@ import io.kmirrord.bridge.wire.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Allowed changes of a fence (design 5.2, F11): the record is the authority against a lost or rolled-back state topic, so it only ever
+ * Allowed changes of a fence (hazards.md#state-topic-rollback): the record is the authority against a lost or rolled-back state topic, so it only ever
  * moves forwards. Pure.
  */
 final class FenceRules {
@@ -45,7 +45,7 @@ final class FenceRules {
         }
     }
 
-    /** A new life begins before its cut, so that markers of clients' open transactions still land (F8). */
+    /** A new life begins before its cut, so that markers of clients' open transactions still land (hazards.md#markers-at-a-fence). */
     private static void checkNewGeneration(@Nullable Fence present, Fence next, int partitions) throws BridgeException {
         if (next.phase() != Phase.PREPARING || !next.exceptions().isEmpty() || next.stopEpoch() >= 0) {
             throw new BridgeException(
@@ -96,7 +96,7 @@ final class FenceRules {
         }
     }
 
-    /** Checks that a stop epoch that is set now begins a block above everything seen (C2). */
+    /** Checks that a stop epoch that is set now begins a block above everything seen (hazards.md#epoch-blocks). */
     static void checkStopEpoch(Fence next, int highestLeaderEpoch) throws BridgeException {
         if (next.stopEpoch() <= highestLeaderEpoch) {
             throw new BridgeException(

@@ -17,7 +17,7 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
-/** Writes at the controller whose logs are good (F16), on its event thread. Stateless. */
+/** Writes at the controller whose logs are good (hazards.md#returning-replica), on its event thread. Stateless. */
 final class KnownReplicaRecords {
     private KnownReplicaRecords() {}
 

@@ -7,9 +7,9 @@ import java.util.Set;
 /**
  * Settings of the operations. Immutable.
  *
- * @param diskFloorBytes free bytes of a log dir below which APPEND is refused (R12); -1 for the larger of 10 GiB and
+ * @param diskFloorBytes free bytes of a log dir below which APPEND is refused (hazards.md#full-disk); -1 for the larger of 10 GiB and
  *     5 % of the disk
- * @param metadataRecordsPerSecond pace of ENSURE_EPOCH, so that heartbeats get through (R9)
+ * @param metadataRecordsPerSecond pace of ENSURE_EPOCH, so that heartbeats get through (hazards.md#metadata-overload)
  * @param topics that may become mirrors
  */
 public record OperationSettings(long diskFloorBytes, int metadataRecordsPerSecond, AllowedTopics topics) {

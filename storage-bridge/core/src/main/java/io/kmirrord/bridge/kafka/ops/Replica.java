@@ -128,7 +128,7 @@ final class Replica {
         return node.fences().fence(id.topicId());
     }
 
-    /** Checks that the partition is fenced for a mirror and in one of the phases (R8). */
+    /** Checks that the partition is fenced for a mirror and in one of the phases (hazards.md#unmirrored-topics). */
     void checkFence(MirrorRef ref, Set<Phase> accepted) throws BridgeException {
         TopicRules.checkPhase(fence(), ref, name().topic(), id.partition(), accepted);
     }

@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On the active controller, records which replicas of mirrored topics joined, came in sync and left (F16). The thread
+ * On the active controller, records which replicas of mirrored topics joined, came in sync and left (hazards.md#returning-replica). The thread
  * that publishes metadata only compares; a thread of the bridge asks the controller to write, which decides anew from
  * what it has then. What fails is tried again with the next image, which comes twice a second at least. Thread-safe.
  */

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/** Limits the topics that a mirror may touch (R8). Pure. */
+/** Limits the topics that a mirror may touch (hazards.md#unmirrored-topics). Pure. */
 final class TopicRules {
     private static final String INTERNAL_PREFIX = "__";
 

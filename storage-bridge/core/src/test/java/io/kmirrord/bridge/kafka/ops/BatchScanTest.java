@@ -93,7 +93,7 @@ final class BatchScanTest {
     }
 
     @Test
-    void f14EpochsMustNotFallWithinAChunk() {
+    void epochsMustNotFallWithinAChunk() {
         BridgeException refusal = refusal(join(batch(0, 1, 7, (byte) 2), batch(1, 1, 6, (byte) 2)));
         assertThat(refusal.code()).isEqualTo(ErrorCode.EPOCH_FALLING);
         assertThat(refusal.value()).isEqualTo(7);

@@ -13,7 +13,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.junit.jupiter.api.Test;
 
 final class ControlBatchTest {
-    /** The mark at timestamp 1, before a leader gives it offset and epoch: for brokers that know type 7 (F28). */
+    /** The mark at timestamp 1, before a leader gives it offset and epoch: for brokers that know type 7 (hazards.md#stop-mark-format). */
     private static final String MARK = "0000000000000000" // base offset
             + "0000003e" // length
             + "ffffffff" // partition leader epoch
@@ -37,7 +37,7 @@ final class ControlBatchTest {
             + "00"; // no headers
 
     @Test
-    void f28TheMarkIsTheKipsByteForByte() {
+    void theMarkIsTheKipsByteForByte() {
         ByteBuffer mark = ControlBatch.mark(1);
         byte[] bytes = new byte[mark.remaining()];
         mark.get(bytes);

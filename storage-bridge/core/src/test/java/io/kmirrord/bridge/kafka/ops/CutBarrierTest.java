@@ -8,7 +8,7 @@ import io.kmirrord.bridge.kafka.ops.CutBarrier.Seen;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The barrier compares state objects of followers, never clocks (F23). */
+/** The barrier compares state objects of followers, never clocks (hazards.md#proof-of-a-cut). */
 final class CutBarrierTest {
     private static final int FOLLOWER = 2;
 
@@ -25,7 +25,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void f23AFollowerFromAbovePassesWithItsFirstFetchAtTheCut() {
+    void aFollowerFromAbovePassesWithItsFirstFetchAtTheCut() {
         Object before = new Object();
         CutBarrier barrier = cut(at(before, 150));
         assertThat(awaited(barrier, 9, List.of(at(before, 150)))).containsExactly(FOLLOWER);
@@ -36,7 +36,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void f23AFetchReadBeforeAndRecordedAfterTheCutDoesNotCount() {
+    void aFetchReadBeforeAndRecordedAfterTheCutDoesNotCount() {
         Object before = new Object();
         CutBarrier barrier = cut(at(before, 100));
         Seen recordedLate = at(new Object(), 100);
@@ -46,7 +46,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void f23TheSameObjectProvesNothingHoweverItsOffsetFits() {
+    void theSameObjectProvesNothingHoweverItsOffsetFits() {
         Object before = new Object();
         CutBarrier barrier = cut(at(before, 100));
         for (int i = 0; i < 5; i++) {
@@ -66,7 +66,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void f2AReplicaOutOfSyncCountsUnlessWhatFollowsHasAHigherEpoch() {
+    void aReplicaOutOfSyncCountsUnlessWhatFollowsHasAHigherEpoch() {
         Seen absent = new Seen(3, new Object(), 20, false);
         CutBarrier sameEpoch = new CutBarrier(Kind.CUT, 100, 7, true, 9, List.of(absent));
         assertThat(awaited(sameEpoch, 9, List.of(absent))).containsExactly(3);
@@ -78,7 +78,7 @@ final class CutBarrierTest {
     }
 
     @Test
-    void f2BatchesAboveTheHighestEpochCutNeedNotWait() {
+    void batchesAboveTheHighestEpochCutNeedNotWait() {
         CutBarrier barrier = cut(at(new Object(), 100));
         assertThat(barrier.lets(8)).isTrue();
         assertThat(barrier.lets(7)).isFalse();

@@ -23,7 +23,7 @@ final class EpochsTest {
     }
 
     @Test
-    void f2TheHighestEpochOfACutIsThatOfItsNewestBatch() {
+    void theHighestEpochOfACutIsThatOfItsNewestBatch() {
         assertThat(Epochs.highestFrom(ENTRIES, 15, 40)).isEqualTo(9);
         assertThat(Epochs.highestFrom(ENTRIES, 39, 40)).isEqualTo(9);
         assertThat(Epochs.highestFrom(ENTRIES, 40, 40)).isEqualTo(-1);
@@ -33,14 +33,14 @@ final class EpochsTest {
     }
 
     @Test
-    void f17ACutThatLeavesNoEntryIsSeen() {
+    void aCutThatLeavesNoEntryIsSeen() {
         assertThat(Epochs.emptiedBy(ENTRIES, 10)).isTrue();
         assertThat(Epochs.emptiedBy(ENTRIES, 11)).isFalse();
         assertThat(Epochs.emptiedBy(List.of(), 11)).isTrue();
     }
 
     @Test
-    void r2AnEpochAboveTheSourcesIsForeign() {
+    void anEpochAboveTheSourcesIsForeign() {
         assertThat(Epochs.foreign(ENTRIES, 9)).isNull();
         assertThat(Epochs.foreign(ENTRIES, 8)).isEqualTo(new EpochEntry(9, 30));
         assertThat(Epochs.foreign(ENTRIES, 3)).isEqualTo(new EpochEntry(5, 20));

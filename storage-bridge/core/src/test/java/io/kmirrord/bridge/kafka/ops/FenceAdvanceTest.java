@@ -97,8 +97,8 @@ final class FenceAdvanceTest {
 
     /** Requests of many daemons, repeated and in any order, as after an election. */
     @Test
-    @DisplayName("F11: whatever comes, repeated and late, no phase falls")
-    void f11NothingFalls() throws BridgeException {
+    @DisplayName("State topic rollback: whatever comes, repeated and late, no phase falls")
+    void nothingFalls() throws BridgeException {
         Random random = new Random(7);
         for (int round = 0; round < 2_000; round++) {
             Fence present = Fence.parse("v1;m;1;PREPARING;-1;");

@@ -51,7 +51,7 @@ final class FenceRulesTest {
     }
 
     @ParameterizedTest
-    @DisplayName("F11: a fence never moves backwards")
+    @DisplayName("State topic rollback: a fence never moves backwards")
     @CsvSource(
             delimiter = '|',
             value = {
@@ -67,12 +67,12 @@ final class FenceRulesTest {
                 "-                            | m;1;MIRRORING;-1;",
                 "-                            | m;1;STOPPED;1048576;",
             })
-    void f11NeverBackwards(String present, String next) {
+    void neverBackwards(String present, String next) {
         assertThat(refused(present, next)).isEqualTo(ErrorCode.NOT_MONOTONIC);
     }
 
     @Test
-    void c3NothingOpensWithoutAStopEpoch() {
+    void nothingOpensWithoutAStopEpoch() {
         assertThat(refused("m;1;STOPPING;-1;", "m;1;STOPPED;-1;")).isEqualTo(ErrorCode.INVALID_REQUEST);
         assertThat(refused("m;1;STOPPING;-1;", "m;1;STOPPING;-1;1=STOPPED")).isEqualTo(ErrorCode.INVALID_REQUEST);
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 final class RulesTest {
 
     @Test
-    void f18StepsAndValuesOfLeaderEpochsAreBounded() {
+    void stepsAndValuesOfLeaderEpochsAreBounded() {
         assertThatCode(() -> EpochRules.checkRaise(0, 0, 1 << 21)).doesNotThrowAnyException();
         assertThatCode(() -> EpochRules.checkRaise(0, (1 << 30) - 1, 1 << 30)).doesNotThrowAnyException();
         assertThatThrownBy(() -> EpochRules.checkRaise(0, 0, (1 << 21) + 1)).hasMessageContaining("steps up to");
@@ -30,7 +30,7 @@ final class RulesTest {
     }
 
     @Test
-    void r8OnlyTheMirrorOfTheFenceMayWrite() {
+    void onlyTheMirrorOfTheFenceMayWrite() {
         Fence fence = Fence.parse("v1;m;3;MIRRORING;-1;1=STOPPING,2=STOPPED");
         assertThat(code(fence, "m", 3, "t", 0)).isNull();
         assertThat(code(fence, "m", 3, "t", 1)).isEqualTo(ErrorCode.FENCE_MISMATCH);
@@ -99,7 +99,7 @@ final class RulesTest {
     }
 
     @Test
-    void r9RecordsAreSpreadOverTime() {
+    void recordsAreSpreadOverTime() {
         Pacer pacer = new Pacer(1_000);
         assertThat(pacer.reserve(500, 0)).isZero();
         assertThat(pacer.reserve(500, 0)).isEqualTo(500_000_000L);
@@ -111,7 +111,7 @@ final class RulesTest {
     }
 
     @Test
-    void r12TheDefaultFloorIsTheLargerOfTenGibibytesAndFivePercent() {
+    void theDefaultFloorIsTheLargerOfTenGibibytesAndFivePercent() {
         assertThat(OperationSettings.DEFAULT.floorOf(100L << 30)).isEqualTo(10L << 30);
         assertThat(OperationSettings.DEFAULT.floorOf(1000L << 30)).isEqualTo(50L << 30);
         assertThat(OperationSettings.of(Map.of("disk.floor.bytes", " 7 ")).floorOf(1L << 50))

@@ -14,7 +14,7 @@ final class UsedEpochsTest {
     }
 
     @Test
-    void f16AnIdUsedBeforeBeginsABlockAboveAllThatItWasGiven() {
+    void anIdUsedBeforeBeginsABlockAboveAllThatItWasGiven() {
         assertThat(UsedEpochs.lowestAgain(stopped(-1), -1)).isEqualTo(1 << 20);
         assertThat(UsedEpochs.lowestAgain(stopped(-1), 7)).isEqualTo(1 << 20);
         assertThat(UsedEpochs.lowestAgain(stopped(1 << 20), 7)).isEqualTo(2 << 20);
