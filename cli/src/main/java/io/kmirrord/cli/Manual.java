@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * Writes the man page of each command, and the completion for bash, of the definitions that the parser uses. Run by the build of the
+ * Generates the man pages and the bash completion from the command definitions. Run by the build of the
  * packages.
  */
 public final class Manual {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The program. */
+/** Entry point of {@code mirrorctl}. */
 public final class Mirrorctl {
     private static final int WIDTH = 80;
     private static final String LOG_CONFIGURATION = "log4j2.configurationFile";

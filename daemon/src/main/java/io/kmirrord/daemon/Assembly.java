@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A daemon with everything that it runs on, closed in order.
+ * Creates a daemon with its resources, and closes them in order.
  *
  * @param parts closed from first to last
  */

@@ -14,7 +14,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The sources that an engine has, for the coordinator, which exists before it. Thread-safe. */
+/**
+ * Gives the coordinator access to the engine's source connections. The coordinator is created before the engine.
+ * Thread-safe.
+ */
 final class EngineSources implements SourceAccess {
     private volatile @Nullable Engine engine;
 

@@ -31,7 +31,7 @@ public final class Main {
     }
 
     /**
-     * Runs a daemon as {@link #main} does, for a program that looks at its effects.
+     * Runs a daemon as {@link #main} does, for a program that observes its effects.
      *
      * @param observer called with the effects of all partitions
      */

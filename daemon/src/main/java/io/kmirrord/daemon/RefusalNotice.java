@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes into a state topic that this daemon does not act on why it does not: an operator sees nothing but that topic. It is a
- * heartbeat with a problem, at the pace of heartbeats. Confined to the queue.
+ * Reports why this daemon refuses the state topic. It writes the reason to that topic, because {@code mirrorctl} reads
+ * it there. It is a heartbeat with a problem, at the pace of heartbeats. Confined to the queue.
  */
 final class RefusalNotice {
     private static final Logger LOG = LoggerFactory.getLogger(RefusalNotice.class);

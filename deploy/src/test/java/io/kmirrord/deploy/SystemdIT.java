@@ -66,7 +66,10 @@ final class SystemdIT {
                 .contains("/usr/share/kmirrord/bridge/storage-bridge.jar=/etc/kmirrord/bridge.properties");
     }
 
-    /** The broker's user makes the socket, the daemon's group gets at it, and nobody else does (hazards.md#socket-access). */
+    /**
+     * The broker's user makes the socket, the daemon's group gets at it, and nobody else does
+     * (hazards.md#socket-access).
+     */
     @Test
     void theSocketFolderIsSetgidOfTheDaemonsGroup() throws IOException, InterruptedException {
         Tool.assumeThere("systemd-sysusers");

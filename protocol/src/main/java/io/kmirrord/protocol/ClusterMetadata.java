@@ -47,7 +47,7 @@ public record ClusterMetadata(@Nullable String clusterId, Map<Integer, Endpoint>
      *
      * @param partition 0 or more
      * @param leaderId -1 when there is none
-     * @param leaderEpoch -1 where the source does not tell (Metadata before version 7)
+     * @param leaderEpoch -1 where the source does not report it (Metadata before version 7)
      * @param replicas ids of the assigned brokers, preferred leader first
      * @param isr ids of those in sync
      * @param error NONE, or LEADER_NOT_AVAILABLE, LISTENER_NOT_FOUND, ...

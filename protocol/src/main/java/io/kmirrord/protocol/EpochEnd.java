@@ -5,7 +5,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Answer of OffsetsForLeaderEpoch, or a diverging epoch of a fetch: the largest epoch at or below the one requested,
- * and the end offset of that epoch. <b>Both matter</b> (hazards.md#diverged-log-end): the offset alone may belong to a lower epoch.
+ * and the end offset of that epoch. <b>Both matter</b> (hazards.md#diverged-log-end): the offset alone may belong to a
+ * lower epoch.
  *
  * @param error NONE, or the code that was left after the retries
  * @param leaderEpoch -1: the leader knows no epoch at or below the one requested

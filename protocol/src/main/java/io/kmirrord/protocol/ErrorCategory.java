@@ -10,7 +10,10 @@ public enum ErrorCategory {
     RETRY,
     /** What we know about leaders, epochs or topics is old: refresh metadata, route anew, then repeat. */
     REFRESH_METADATA,
-    /** The offset requested does not exist there. Never a reason to empty a copy by itself (hazards.md#source-data-loss): the caller decides. */
+    /**
+     * The offset requested does not exist there. Never a reason to empty a copy by itself
+     * (hazards.md#source-data-loss): the caller decides.
+     */
     POSITION,
     /**
      * TLS or SASL failed: a setting, password or certificate has to change, here or at the source. The client tries

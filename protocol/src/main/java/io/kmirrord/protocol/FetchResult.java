@@ -10,7 +10,7 @@ import java.util.List;
 public interface FetchResult extends AutoCloseable {
 
     /**
-     * The partitions that have something to tell: data, an error, or a changed high watermark, last stable offset or
+     * The partitions that have something to report: data, an error, or a changed high watermark, last stable offset or
      * log start offset. In an incremental session the others are left out.
      */
     List<FetchedPartition> partitions();

@@ -108,7 +108,10 @@ public final class RecordBatches {
                 b.getInt(at + 57));
     }
 
-    /** Whether the checksum of a batch fits its bytes. Says nothing about offset and leader epoch (hazards.md#corrupt-leader-epoch). */
+    /**
+     * Whether the checksum of a batch fits its bytes. Says nothing about offset and leader epoch
+     * (hazards.md#corrupt-leader-epoch).
+     */
     public static boolean checksumFits(ByteBuf records, BatchHeader header) {
         CRC32C crc = new CRC32C();
         int from = records.readerIndex() + header.position() + ATTRIBUTES_OFFSET;

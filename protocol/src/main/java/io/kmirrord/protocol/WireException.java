@@ -5,8 +5,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request was not answered as asked. Every future of this package that fails, fails with this type (never wrapped).
- * The message names what was asked of whom.
+ * A request failed. Every future of this package that fails, fails with this type (never wrapped).
+ * The message names the request and the peer.
  */
 public class WireException extends RuntimeException {
 

@@ -12,7 +12,7 @@ public record Health(State state, String text) {
     /** Ordered by gravity. */
     public enum State {
         HEALTHY,
-        /** Cannot be read, or not whole; or there is a doubt that is being looked into. Ends by itself. */
+        /** Cannot be read, or not whole; or there is a doubt that is being checked. Ends by itself. */
         UNREACHABLE,
         /** Deleted, replaced, or records vanished. For good: a new client must be opened once that is sorted out. */
         LOST

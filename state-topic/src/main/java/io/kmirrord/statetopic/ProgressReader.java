@@ -26,7 +26,7 @@ public interface ProgressReader extends AutoCloseable {
                                 Map.Entry::getKey, history -> history.getValue().newest())));
     }
 
-    /** Fails what is asked and not answered with CLOSED. Idempotent. */
+    /** Fails pending requests with CLOSED. Idempotent. */
     @Override
     void close();
 }

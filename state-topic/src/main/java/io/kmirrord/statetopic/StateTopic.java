@@ -79,7 +79,7 @@ public interface StateTopic extends AutoCloseable {
     /** Returns what was read so far. */
     StateStats stats();
 
-    /** Stops reading; what is asked and not answered fails with CLOSED. Idempotent. */
+    /** Stops reading; pending requests fail with CLOSED. Idempotent. */
     @Override
     void close();
 }

@@ -3,7 +3,7 @@ package io.kmirrord.statetopic;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something that the state topic cannot or must not do. The message says what to do about it. */
+/** An operation on the state topic failed or was refused. The message says what to do about it. */
 public final class StateTopicException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -21,7 +21,10 @@ public final class StateTopicException extends RuntimeException {
         LOGIN_REFUSED,
         /** A permission is missing. */
         NOT_AUTHORIZED,
-        /** The topic was deleted, replaced, or records vanished from it (hazards.md#state-topic-rollback, hazards.md#lost-state-topic). For good. */
+        /**
+         * The topic was deleted, replaced, or records vanished from it (hazards.md#state-topic-rollback,
+         * hazards.md#lost-state-topic). For good.
+         */
         LOST,
         /** A newer writer of the same node took over. For good. */
         FENCED,

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The topic is deleted, replaced, rolled back: whoever acts on it stops (hazards.md#state-topic-rollback, hazards.md#lost-state-topic). */
+/**
+ * The topic is deleted, replaced, rolled back: whoever acts on it stops (hazards.md#state-topic-rollback,
+ * hazards.md#lost-state-topic).
+ */
 final class LossIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two writers of one node: the later one wins, whatever the earlier one still has under way (hazards.md#late-state-writes). */
+/**
+ * Two writers of one node: the later one wins, whatever the earlier one still has under way
+ * (hazards.md#late-state-writes).
+ */
 final class RacingIT {
     private static final int NODE = 7;
 

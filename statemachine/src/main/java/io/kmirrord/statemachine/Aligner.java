@@ -15,7 +15,7 @@ import io.kmirrord.statemachine.decision.PlannedCut;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Jobs 3 to 6, shared by PREPARING and ULE_RECOVERY. */
+/** Makes the local log a prefix of the source's log. These are jobs 3 to 6 of PREPARING; ULE_RECOVERY uses them too. */
 record Aligner(Owner owner, Led state, Alignment at, Now now) {
 
     /** The state whose jobs these are. */
@@ -158,7 +158,10 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         return compareTail("no cut needed at " + log.leo());
     }
 
-    /** Clients may have written between the moment when the operator was asked and the fence: that he has not agreed to. */
+    /**
+     * Clients may have written between the operator's confirmation and the fence. The confirmation does not cover these
+     * records.
+     */
     private @Nullable Failure writtenLate(LocalLog log) {
         Core core = state.core();
         Long seen = core.desired().seenEnds().get(core.partition().partition());

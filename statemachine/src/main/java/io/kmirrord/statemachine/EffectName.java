@@ -2,7 +2,7 @@
 package io.kmirrord.statemachine;
 
 /**
- * An effect by name, with the state and the job that ask for it: what operators and tests tell effects apart by. Immutable.
+ * Names an effect for operators and tests, with the state and the job that request it. Immutable.
  *
  * @param job or step of the state, empty in a state that has none
  * @param effect simple name of its class

@@ -18,7 +18,10 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Entering a state: what it persists and what it asks for. The same for the first time and for every time after. */
+/**
+ * Builds the step that enters a state: the record to persist and the effects to request. The same for the first time
+ * and for every time after.
+ */
 final class Entry {
 
     private static final long MAX_STOP_RETRY_MS = 10_000;
@@ -122,7 +125,8 @@ final class Entry {
         Stopping next = new Stopping(
                 from.core().next(), StoppingStep.REMOVING_FETCHER, from.position(), from.stopEpoch(), from.mark());
         EffectId id = next.core().effectId();
-        // An untouched partition still has its own transactions: their markers must be appended until it opens (hazards.md#markers-at-a-fence).
+        // An untouched partition still has its own transactions: their markers must be appended until it opens
+        // (hazards.md#markers-at-a-fence).
         FencePhase phase = next.core().memory().touch() == Touch.UNTOUCHED ? FencePhase.PREPARING : FencePhase.STOPPING;
         return Step.move(
                 next, reason, persist(next, now), new Effect.StopFetcher(id), new Effect.PutFence(id, phase, true));

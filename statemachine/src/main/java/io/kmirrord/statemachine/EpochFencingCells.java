@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/** Waits for the leadership that the raise makes. */
+/** Handles events in EPOCH_FENCING: waits for leadership under the raised leader epoch. */
 record EpochFencingCells(PartitionState.EpochFencing state, Now now) implements LedCells {
     @Override
     public Step resume(String reason) {

@@ -215,7 +215,10 @@ public sealed interface Event {
         }
     }
 
-    /** Source metadata shows a leader epoch. An epoch that only a batch shows is EffectFailed CORRUPT_EPOCH (hazards.md#corrupt-leader-epoch). */
+    /**
+     * Source metadata shows a leader epoch. An epoch that only a batch shows is EffectFailed CORRUPT_EPOCH
+     * (hazards.md#corrupt-leader-epoch).
+     */
     record SourceEpochSeen(EffectId id, int sourceLeaderEpoch) implements Result {
         @Override
         public <R> R accept(EventHandler<R> handler) {

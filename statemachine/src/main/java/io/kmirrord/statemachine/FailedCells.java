@@ -3,7 +3,7 @@ package io.kmirrord.statemachine;
 
 import io.kmirrord.statemachine.decision.FailureCode;
 
-/** Waits for a retry or an operator. */
+/** Handles events in FAILED: waits for a retry or an operator. */
 record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
     /**
      * Keeps the count of attempts and the time of the next retry. That time may be of another host, whose clock was
@@ -76,8 +76,8 @@ record FailedCells(PartitionState.Failed state, Now now) implements LedCells {
     }
 
     /**
-     * Goes on in PREPARING where MIRRORING could only find the same again and go there itself: who waits for MIRRORING must not
-     * be told that it is reached.
+     * Goes on in PREPARING where MIRRORING could only find the same again and go there itself: a command that waits for
+     * MIRRORING must not see that state too early.
      */
     private Step mirrorAgain(Core core) {
         FailureCode code = state.failure().code();

@@ -2,8 +2,8 @@
 package io.kmirrord.statemachine;
 
 /**
- * The fence of a partition as the metadata log holds it: the authority against a lost or rolled-back state topic (hazards.md#state-topic-rollback).
- * Immutable.
+ * The fence of a partition as the metadata log holds it: the authority against a lost or rolled-back state topic
+ * (hazards.md#state-topic-rollback). Immutable.
  *
  * @param generation of the fence record
  * @param phase of this partition

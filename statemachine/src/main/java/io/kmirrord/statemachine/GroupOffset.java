@@ -4,7 +4,8 @@ package io.kmirrord.statemachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on the committed offset of one consumer group in one partition of the destination (I5, hazards.md#stale-group-offsets). Pure.
+ * Decides on the committed offset of one consumer group in one partition of the destination (I5,
+ * hazards.md#stale-group-offsets). Pure.
  *
  * <p>{@link #decide} is a round of the mirror-level owner. The decision holds only under the producer epoch of the
  * mirror's transactional id: first InitProducerId, then read the state topic to its end, then decide, then commit. A
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A transactional commit without a member id is accepted by a group that has members. One with generation -1 and the
  * id of a member that is none is refused by such a group and accepted by an empty one: it closes the time between the
- * look at the members and the commit.
+ * check of the members and the commit.
  */
 public sealed interface GroupOffset {
 
@@ -63,11 +64,11 @@ public sealed interface GroupOffset {
      * @param highWatermark of the destination
      * @param source the group's commit at the source, null if there is none
      * @param local its commit at the destination, null if there is none
-     * @param lastSynced the source's offset when it was last taken over in this generation of the mirror topic, -1 if it
-     *     was not yet: the first time, what the local group had is of another life of the log and may go back. Also -1 for
-     *     an owner that has taken over the producer epoch and does not know what the one before it had seen, or a group that
-     *     the source has set back meanwhile would stay ahead for ever; but for a group that is known to have a place of its
-     *     own here it is the source's offset
+     * @param lastSynced the source's offset when it was last taken over in this generation of the mirror topic, -1 if
+     *     it was not yet: the first time, what the local group had is of another life of the log and may go back. Also
+     *     -1 for an owner that has taken over the producer epoch and does not know what the one before it had seen, or
+     *     a group that the source has set back meanwhile would stay ahead for ever; but for a group that is known to
+     *     have offsets of its own here it is the source's offset
      * @param active the group has members at the destination
      * @param cutTo lowest end that a cut has left to the log and that no decision has followed yet for this group, -1 if
      *     there is none. It is followed once, or readers at the destination could never be ahead again; and that it was followed is
@@ -124,7 +125,8 @@ public sealed interface GroupOffset {
     /**
      * Decides what a stop commits after it has fenced the owner and before it opens the partition: an offset that the
      * log no longer reaches, or that lies above a cut that no round has followed, would skip the first local records
-     * (hazards.md#stale-group-offsets); one below the log would skip all of it where consumers begin at the end then, or fail.
+     * (hazards.md#stale-group-offsets); one below the log would skip all of it where consumers begin at the end then,
+     * or fail.
      */
     static GroupOffset beforeOpening(Situation now) {
         if (now.state() != StateName.STOPPING) {

@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knowledge of a generation about itself and the one before it. Persisted inside every state. Immutable.
+ * Facts that a partition keeps across states, about this generation and the previous one. Persisted inside every state.
+ * Immutable.
  *
  * @param touch what was done to the log
  * @param sourceClusterId cluster read by this generation, null until first read

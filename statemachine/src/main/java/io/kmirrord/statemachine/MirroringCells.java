@@ -6,7 +6,7 @@ import io.kmirrord.statemachine.decision.EpochLimitException;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 
-/** Fetches and appends; what the source does decides. */
+/** Handles events in MIRRORING, while the copy fetches and appends. */
 record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCells {
     @Override
     public Step resume(String reason) {

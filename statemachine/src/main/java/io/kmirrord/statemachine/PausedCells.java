@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/** Waits for another desired state. */
+/** Handles events in PAUSED: waits for another desired state. */
 record PausedCells(PartitionState.Paused state, Now now) implements LedCells {
     /** Written anew where the pause goes on: else a leader of before that sleeps could still write what everybody sees. */
     @Override

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/** Waits for the end of the fetcher. */
+/** Handles events in PAUSING: waits for the fetcher to stop. */
 record PausingCells(PartitionState.Pausing state, Now now) implements LedCells {
     @Override
     public Step resume(String reason) {

@@ -12,7 +12,7 @@ import io.kmirrord.statemachine.decision.PlannedCut;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The seven jobs of PREPARING, one after the other. */
+/** Handles events in PREPARING: runs its seven jobs in order. */
 record PreparingCells(Preparing state, Now now) implements AligningCells {
     @Override
     public Step resume(String reason) {

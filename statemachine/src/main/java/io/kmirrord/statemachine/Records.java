@@ -6,7 +6,10 @@ import io.kmirrord.statemachine.PartitionState.Led;
 import io.kmirrord.statemachine.PartitionState.Stopped;
 import io.kmirrord.statemachine.PartitionState.Stopping;
 
-/** From a state to its record and back. Jobs are not restored: a leadership begins a state again at its first. */
+/**
+ * Converts a state to its persisted record and back. Jobs are not restored: a leadership begins a state again at its
+ * first.
+ */
 final class Records {
 
     private Records() {}

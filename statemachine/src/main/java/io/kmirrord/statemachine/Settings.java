@@ -12,7 +12,8 @@ import io.kmirrord.statemachine.decision.RetryPolicy;
  * @param retry of failures
  * @param supportUncleanElection {@code mirror.support.unclean.leader.election}
  * @param onGap {@code on.gap}
- * @param onLongPause what a copy does whose source removed tombstones before they were copied (hazards.md#missed-tombstones)
+ * @param onLongPause what a copy does whose source removed tombstones before they were copied
+ *     (hazards.md#missed-tombstones)
  * @param compacted cleanup.policy of the topic holds {@code compact}
  * @param shrinkDelayMs how long a copy does not follow a source that keeps much less than it; 0: follows at once, {@link
  *     Long#MAX_VALUE}: never
@@ -53,7 +54,8 @@ public record Settings(
     }
 
     /**
-     * Returns whether the source may have removed tombstones that a copy has not read, of keys that it holds (hazards.md#missed-tombstones).
+     * Returns whether the source may have removed tombstones that a copy has not read, of keys that it holds
+     * (hazards.md#missed-tombstones).
      *
      * @param contactMs when the copy held all that the source had, or was empty; 0 if not known
      * @param lastMs how long a tombstone lasts at the source: its {@code delete.retention.ms}

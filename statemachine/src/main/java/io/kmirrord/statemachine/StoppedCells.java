@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/** Waits for the next generation. */
+/** Handles events in STOPPED: waits for the next generation. */
 record StoppedCells(PartitionState.Stopped state, Now now) implements LedCells {
     /** Writes nothing: only a later generation leaves this state, and its desired state reaches this leader too. */
     @Override

@@ -4,7 +4,7 @@ package io.kmirrord.statemachine;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 
-/** The steps of STOPPING. */
+/** Handles events in STOPPING: runs its steps in order. */
 record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells {
     @Override
     public Step resume(String reason) {

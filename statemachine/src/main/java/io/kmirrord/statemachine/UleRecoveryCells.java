@@ -3,7 +3,7 @@ package io.kmirrord.statemachine;
 
 import java.util.function.Function;
 
-/** Jobs 3 to 6 against a source that diverged. */
+/** Handles events in ULE_RECOVERY: aligns the log with a source that diverged, as after an unclean leader election. */
 record UleRecoveryCells(PartitionState.UleRecovery state, Now now) implements AligningCells {
     @Override
     public Step resume(String reason) {

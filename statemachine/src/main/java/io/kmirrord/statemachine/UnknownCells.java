@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/** Nothing is acted on but a leadership. */
+/** Handles events in UNKNOWN: acts only when the broker becomes the leader. */
 record UnknownCells(PartitionState.Unknown state, Now now) implements EventHandler<Step> {
     @Override
     public Step unexpected(Event event) {

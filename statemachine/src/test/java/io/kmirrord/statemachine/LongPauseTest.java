@@ -11,7 +11,9 @@ import io.kmirrord.statemachine.decision.LocalLog;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Keys that are deleted at the source while it is not read do not live on in the copy (hazards.md#missed-tombstones). */
+/**
+ * Keys that are deleted at the source while it is not read do not live on in the copy (hazards.md#missed-tombstones).
+ */
 final class LongPauseTest {
     private static final DesiredState START = desired(1, 0, Desired.MIRRORING);
     private static final long HOUR_MS = 3_600_000;

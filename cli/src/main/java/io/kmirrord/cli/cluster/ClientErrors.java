@@ -10,7 +10,7 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 
-/** Errors of the clients as errors of commands. Pure. */
+/** Converts errors of Kafka's clients to errors of commands. Pure. */
 final class ClientErrors {
     private ClientErrors() {}
 

@@ -37,7 +37,10 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** The destination as commands use it. Blocking; for one thread. Failures are {@link io.kmirrord.cli.io.CliException}s. */
+/**
+ * Gives commands access to the destination cluster. Blocking; for one thread. Failures are
+ * {@link io.kmirrord.cli.io.CliException}s.
+ */
 public final class Destination implements AutoCloseable {
     private static final Duration AT_HAND = Duration.ofSeconds(3);
 

@@ -112,7 +112,7 @@ public final class MirrorsFile {
         return ANY_SOURCE;
     }
 
-    /** Returns the setting that a problem begins with, so that its line can be told. */
+    /** Returns the setting that a problem begins with, so that its line can be reported. */
     private static YamlNode nearest(String problem, Map<String, YamlNode> fields, YamlNode mirror) {
         var settings = fields.get(SETTINGS);
         var source = fields.getOrDefault(SOURCE, mirror);

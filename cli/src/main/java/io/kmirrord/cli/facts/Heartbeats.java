@@ -40,7 +40,7 @@ public record Heartbeats(Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer
         return ageMs > FRESH_MS ? ageMs : 0;
     }
 
-    /** Returns how long ago a node's daemon was heard of, at least 0; for a node that has a beat. */
+    /** Returns the age of a node's last heartbeat, at least 0. The node must have one. */
     public long ageMs(int node, RecordValue.Heartbeat heartbeat) {
         var heard = heardMs.get(node);
         return Math.max(0, nowMs - (heard == null ? heartbeat.atMs() : heard));

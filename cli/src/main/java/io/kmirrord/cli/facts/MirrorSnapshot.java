@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision of the definition
  * @param topics newest desired state by topic
  * @param states what is recorded, by topic id and partition
- * @param notSynced what the daemons last reported of what they leave alone, by subject
+ * @param notSynced the skipped items that the daemons last reported, by subject
  */
 public record MirrorSnapshot(
         String mirror,

@@ -7,7 +7,7 @@ import io.kmirrord.statemachine.view.StateView;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Salvages as the view tells of them. Pure. */
+/** Reads the list of salvages from the view. Pure. */
 public final class Salvages {
     private Salvages() {}
 

@@ -3,7 +3,10 @@ package io.kmirrord.cli.io;
 
 import java.util.stream.Collectors;
 
-/** Breaks long lines for a terminal. Where nobody looks, as in a pipe, lines stay whole, so that they can be searched. Pure. */
+/**
+ * Breaks long lines for a terminal. Without a terminal, as in a pipe, lines stay whole, so that they can be searched.
+ * Pure.
+ */
 final class LineWrap {
     /** Two spaces stand before a column of a table. */
     private static final String GAP = "  ";

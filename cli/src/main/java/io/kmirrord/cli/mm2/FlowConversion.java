@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param notes what an operator must know is added to them
  */
 record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, List<String> notes) {
-    /** Those of MirrorMaker 2 itself, which it never copies, or which tell nothing without it. */
+    /** Those of MirrorMaker 2 itself, which it never copies, or which mean nothing without it. */
     private static final List<String> OWN_TOPICS =
             List.of("mm2.*\\.internal", ".*\\.checkpoints\\.internal", "heartbeats", ".*\\.heartbeats");
 

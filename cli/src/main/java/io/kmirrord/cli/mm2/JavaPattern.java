@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A pattern of MirrorMaker 2, which uses those of Java, as one of ours. Immutable.
+ * Converts a Java regular expression of MirrorMaker 2 to a topic pattern. Immutable.
  *
  * @param text to write down. One that RE2 does not know stays as it is, so that nobody can apply it before it is replaced
  * @param remark in what it differs, empty if it means the same

@@ -4,7 +4,7 @@ package io.kmirrord.cli.plan;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** Lists in messages. Pure. */
+/** Formats lists for messages. Pure. */
 public final class Texts {
     private static final int SHOWN = 10;
 

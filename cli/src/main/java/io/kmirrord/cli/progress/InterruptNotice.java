@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says on Ctrl-C what goes on without the command. Stateless. */
+/** Prints on Ctrl-C which work continues without the command. Stateless. */
 final class InterruptNotice {
     private static final Logger LOG = LoggerFactory.getLogger(InterruptNotice.class);
 

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Waits, looking again whenever the view changes, and at least twice a second. For one thread. */
+/** Waits for a condition. Checks it whenever the view changes, and at least twice a second. For one thread. */
 public final class Waiter {
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
     /** Time between two requests for topics and leaders of the destination. */
@@ -96,7 +96,7 @@ public final class Waiter {
         return awaitsLeaders ? judged : GoalCheck.withoutLeaderless(judged, topics);
     }
 
-    /** Looks until it has seen enough, or the time is over; returns what it saw last. */
+    /** Checks until the result is sufficient or the time is over; returns the last result. */
     public <T> T until(Supplier<T> check, Predicate<T> enough) {
         return InterruptNotice.during(() -> progress.accept("interrupted: " + goesOn), () -> poll(check, enough));
     }

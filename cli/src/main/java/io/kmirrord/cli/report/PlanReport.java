@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param total of all topics
  * @param topics that are not stopped yet
  * @param openTransactions first offset that an open transaction holds back, by partition
- * @param transactionsUnknown partitions whose leader did not tell
+ * @param transactionsUnknown partitions whose leader did not answer
  * @param blocked partitions that cannot be stopped now, by reason
  * @param groups whose offsets are not those of the source, and why
  */

@@ -17,7 +17,7 @@ public record PruneReport(String verb, String mirror, List<Row> salvages) implem
     public enum Result {
         /** Nothing was written: {@code --dry-run}. */
         WOULD_DELETE,
-        /** The daemon is asked; nobody waited: {@code --no-wait}. */
+        /** The request is written, and the command did not wait: {@code --no-wait}. */
         ASKED,
         DELETED,
         /** Its daemon could not. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * State of a mirror topic. Immutable.
  *
  * @param desired state that the operator requested
- * @param since in UTC, when the operator asked for it
+ * @param since in UTC, when the operator requested it
  * @param reason why it cannot be mirrored as a whole; empty if it can
  */
 record TopicReport(

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A plan carried out: written, acknowledged, waited for, recorded. For one thread.
+ * Carries out a plan: writes it, waits for the partitions, and records the result. For one thread.
  *
  * @param awaitsLeaders whether partitions without a leader are waited for
  */

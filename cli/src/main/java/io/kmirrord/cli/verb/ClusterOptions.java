@@ -64,7 +64,7 @@ public final class ClusterOptions {
                 .toList();
     }
 
-    /** Returns these options, with those of another place where something is not given here. */
+    /** Returns these options, with the other options where something is not given here. */
     ClusterOptions or(ClusterOptions other) {
         var merged = new ClusterOptions();
         merged.bootstrap = bootstrap.or(() -> other.bootstrap);

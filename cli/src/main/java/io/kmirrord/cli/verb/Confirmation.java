@@ -8,12 +8,12 @@ import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The question before a command that cannot be taken back. Filled by the parser. */
+/** Asks the operator to confirm a command that cannot be undone. Filled by the parser. */
 final class Confirmation {
     @Option(names = "--yes", description = "Do not ask before it, as in a script.")
     private boolean yes;
 
-    /** Returns whether somebody has to be asked. */
+    /** Returns whether the operator must confirm. */
     boolean isOpen() {
         return !yes;
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** Settings out of files and arguments. Stateless. */
+/** Reads settings from files and arguments. Stateless. */
 final class PropertyFiles {
     private PropertyFiles() {}
 

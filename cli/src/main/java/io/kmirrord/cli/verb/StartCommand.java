@@ -151,7 +151,7 @@ final class StartCommand extends MirrorVerb {
                 "start", mirror, ChangeReport.Phase.DRY_RUN, decision.plan().steps(), List.of(), notes, details));
     }
 
-    /** Waits for the daemon's answer, if it is asked anything, and then for every topic that starts. */
+    /** Waits for the daemon's answer, if there is a request, and then for every topic that starts. */
     private int await(Destination destination, Change carried, StartRequestPlan.Decision decision, long expiresMs) {
         var waiter = carried.waiter(destination);
         var request = decision.request();

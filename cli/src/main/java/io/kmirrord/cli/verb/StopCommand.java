@@ -16,7 +16,7 @@ import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mirrorctl stop} and {@code mirrorctl failover}: one thing, by the name under which it is searched for. */
+/** Implements {@code mirrorctl stop} and {@code mirrorctl failover}, two names for one operation. */
 final class StopCommand extends DesiredStateCommand {
     @Option(names = "--degraded", description = "List partitions without a leader instead of waiting for them.")
     private boolean degraded;

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Texts out of files. Stateless. */
+/** Reads text files. Stateless. */
 final class TextFiles {
     private TextFiles() {}
 

@@ -7,7 +7,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Puts the verbs under the program. Stateless. */
+/** Registers the subcommands of {@code mirrorctl}. Stateless. */
 public final class Verbs {
     private Verbs() {}
 

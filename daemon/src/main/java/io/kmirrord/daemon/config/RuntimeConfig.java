@@ -7,7 +7,7 @@ import io.kmirrord.statemachine.settings.SettingsReader;
 import java.time.Duration;
 
 /**
- * The process itself. Immutable.
+ * Settings of the daemon process. Immutable.
  *
  * @param shards threads that decide for partitions
  * @param networkThreads event loops towards the source

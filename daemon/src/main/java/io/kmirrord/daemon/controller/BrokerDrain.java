@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param least the broker is drained once it gives this id or a higher one
  * @param taken ids below it that the broker gave
  * @param waitsFor what went wrong last and may pass, null if nothing did
- * @param done no more is asked
+ * @param done no more ids are requested
  * @param undrained why it is done without being drained, null if it is drained or not done
  */
 record BrokerDrain(

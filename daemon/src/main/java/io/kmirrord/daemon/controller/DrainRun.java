@@ -24,14 +24,17 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.jspecify.annotations.Nullable;
 
-/** One drain. Confined to the thread that calls {@link #run}, but for {@link #stop}. */
+/**
+ * Runs one drain of old producer ids from the brokers. Confined to the thread that calls {@link #run}, but for
+ * {@link #stop}.
+ */
 final class DrainRun {
     private static final String CLIENT_ID = "kmirrord-producer-ids";
     /** How long a poll waits for an answer; until then a stop is not seen. */
     private static final long POLL_MS = 50;
     /** Requests under way to a broker: it serves them one by one, but need not wait for the next. */
     private static final int IN_FLIGHT = 10;
-    /** Before a broker that refused for now is asked again. */
+    /** Pause before the next request to a broker that refused with a retriable error. */
     private static final long AGAIN_MS = 20;
 
     private final AdminClientConfig config;

@@ -17,7 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends requests to the local bridge, again while it fails for a reason that may pass. So many at a time as the bridge hands on
+ * Sends requests to the local bridge, and retries them after retriable errors. So many at a time as the bridge hands on
  * together; the others wait here, where their time does not run yet. Thread-safe.
  */
 final class RepeatedCalls {

@@ -49,10 +49,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates one mirror for as long as the local broker leads its partition of the state topic. Three threads run all of it, one job
- * at a time each: one starts and finds topics, one syncs what surrounds their records, and one promotes and compares. So group
- * offsets go on while a start waits for a broker, and an operator gets an answer while a sync waits for the source. Thread-safe; does not
- * block.
+ * Coordinates one mirror for as long as the local broker leads its partition of the state topic. Three threads run all
+ * of it, one job at a time each: one starts and finds topics, one syncs groups, configs and ACLs, and one promotes and
+ * compares. So group offsets go on while a start waits for a broker, and an operator gets an answer while a sync waits
+ * for the source. Thread-safe; does not block.
  */
 final class MirrorLease implements Coordinator, AutoCloseable {
     /** Soon after the lease began, so that work that a predecessor left half done goes on. */
@@ -148,13 +148,13 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         return new Task(name, false, DiscoveryJob.backoff(calls.parts().timing().discovery()), work);
     }
 
-    /** Looks for requests to start topics. */
+    /** Checks for requests to start topics. */
     void starts() {
         calls.source().requested();
         topics.soon(starts);
     }
 
-    /** Looks for other requests. */
+    /** Checks for other requests. */
     void requests() {
         calls.source().requested();
         questions.soon(requests);
@@ -164,7 +164,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         topics.soon(discover);
     }
 
-    /** Looks soon, so that who closes a ring next finds it written. */
+    /** Records the lineage soon, so that a start that would close a ring of mirrors finds it. */
     private void wroteTopics() {
         topics.soon(lineage);
     }

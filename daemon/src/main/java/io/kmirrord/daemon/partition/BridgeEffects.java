@@ -80,7 +80,8 @@ final class BridgeEffects {
         List<EpochStart> epochs = log.epochs().stream()
                 .map(entry -> new EpochStart(entry.epoch(), entry.startOffset()))
                 .toList();
-        // The leader knows its own cleaner alone. Of the others the worst is assumed where a cleaner works at all (hazards.md#cut-after-compaction).
+        // The leader knows its own cleaner alone. Of the others the worst is assumed where a cleaner works at all
+        // (hazards.md#cut-after-compaction).
         int self = log.replicas().isEmpty() ? -1 : log.replicas().get(0).nodeId();
         List<ReplicaLog> replicas = log.replicas().stream()
                 .map(replica -> new ReplicaLog(

@@ -8,7 +8,7 @@ import io.kmirrord.statemachine.EffectName;
  * on several threads at once, and holds up all partitions of that shard: it does not block, and throws nothing.
  */
 public interface EffectObserver {
-    /** Looks at nothing. */
+    /** Ignores all effects. */
     EffectObserver NONE = new EffectObserver() {
         @Override
         public void begins(MirrorPartition partition, EffectName effect) {}

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of one partition, one after the other, as {@link Effect} demands. Confined to the shard's queue.
+ * Runs the effects of one partition in order, as {@link Effect} requires. Confined to the shard's queue.
  *
  * <p>A list whose effect failed is dropped with it. {@link #abandon} drops everything, and no answer of what was under way
  * arrives any more.

@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends each effect that touches nothing of the actor to what carries it out. Thread-safe; does not block. */
+/**
+ * Dispatches the effects that do not change the actor to the bridge, the controller, the source or the state topic.
+ * Thread-safe; does not block.
+ */
 final class Effects {
     private static final Logger LOG = LoggerFactory.getLogger(Effects.class);
 

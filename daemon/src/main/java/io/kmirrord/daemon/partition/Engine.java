@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings together what the broker leads and the desired states in the state topic: each mirror partition of both has an actor. Its
+ * Keeps one {@link PartitionActor} for each partition that the local broker leads and that has a desired state. Its
  * state is confined to the node queue; {@link StateTopic.Listener} posts there.
  */
 public final class Engine implements StateTopic.Listener, AutoCloseable {
@@ -335,7 +335,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         return checkProfiles().thenCompose(checked -> sources.of(mirror)).thenCompose(MirrorSource::allTopics);
     }
 
-    /** A mirror's source, to be asked for what surrounds its records. Thread-safe. */
+    /** Returns the Admin client of a mirror's source cluster. Thread-safe. */
     public CompletableFuture<SourceAdmin> admin(String mirror) {
         return sources.of(mirror).thenApply(MirrorSource::admin);
     }

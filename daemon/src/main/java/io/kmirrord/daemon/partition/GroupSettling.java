@@ -4,7 +4,7 @@ package io.kmirrord.daemon.partition;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 
-/** Sees to group offsets of a partition that is about to open. Thread-safe; does not block. */
+/** Clamps group offsets to the log before a stopped partition accepts client writes. Thread-safe; does not block. */
 @FunctionalInterface
 public interface GroupSettling {
     /** Idempotent; completes in some seconds at most, and never fails: a stop goes on. */

@@ -6,7 +6,7 @@ import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.decision.FollowedStart;
 import java.util.function.LongSupplier;
 
-/** Watch over the log start of one copy, and that of its source, by the leader of the partition. Used by one thread. */
+/** Decides when the log start offset of a copy follows that of its source. Used by one thread. */
 final class LogStartWatch {
     private FollowedStart followed = FollowedStart.LEVEL;
 

@@ -14,7 +14,7 @@ import io.kmirrord.statemachine.PartitionId;
  */
 public record MirrorPartition(PartitionId id, String topic) {
 
-    /** The place of a copy. */
+    /** Returns the partition of a copy. */
     static MirrorPartition of(CopyRunner.Target target) {
         TopicIdPartition partition = target.partition();
         return new MirrorPartition(

@@ -33,7 +33,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** The source of one mirror, asked for its present state by its client. Thread-safe. */
+/** Reads the current state of one mirror's source. Thread-safe. */
 final class MirrorSource {
     private static final FetchOptions ONE_BATCH = new FetchOptions(0, 0, 1 << 20);
 
@@ -63,7 +63,7 @@ final class MirrorSource {
         return client.metadata(TopicSelection.all()).thenApply(answer -> new SourceListing(answer, policy));
     }
 
-    /** Asks for what surrounds its records. */
+    /** Returns the Admin client of the source. */
     SourceAdmin admin() {
         return admin;
     }
@@ -138,7 +138,8 @@ final class MirrorSource {
                     return Optional.empty();
                 }
                 if (PartitionFailures.ofSource(fetched.error()) == FailureCode.SOURCE_UNAUTHORIZED) {
-                    // As the source said it: a copy that compares its tail has to tell it from an error that passes.
+                    // As the source said it: a copy that compares its tail has to distinguish it from an error that
+                    // passes.
                     throw WireException.found(fetched.error(), "the source answers " + fetched.error());
                 }
                 if (fetched.error() != Errors.NONE) {

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the WATCH stream and tells what changed. A lost connection is the
+ * Follows the WATCH stream and reports what changed. A lost connection is the
  * loss of every leadership: the next snapshot gives them back. Confined to its queue.
  */
 public final class NodeWatch implements BridgeClient.WatchListener {

@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One mirror partition led here: holds its state, steps it, runs its effects. Confined to the shard's queue. */
+/**
+ * Runs the state machine of one mirror partition that is led here, and starts its effects. Confined to the shard's
+ * queue.
+ */
 final class PartitionActor {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionActor.class);
     private static final long PROGRESS_EVERY_MS = 1_000;
@@ -62,7 +65,7 @@ final class PartitionActor {
     private long copyTurn;
     private long reportedMs;
     private boolean reportedLevel;
-    /** How long a tombstone lasts at the source, as far as it was asked since the copy was level; 0 if not. */
+    /** How long a tombstone lasts at the source, if that was read since the copy last caught up; 0 if not. */
     private long tombstonesMs;
 
     private CopyAge age = new CopyAge(-1);
@@ -319,7 +322,7 @@ final class PartitionActor {
         return last == null ? progressBefore : last;
     }
 
-    /** What there is to tell of it. */
+    /** Returns the status of the partition. */
     ActorStatus status() {
         CopyRunner present = copy;
         Progress progress = lastProgress(present);

@@ -19,8 +19,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves what a cut removes, as it lies in the log, before the cut: whole or not at all (hazards.md#incomplete-salvage). Thread-safe; files are
- * written on the executor.
+ * Saves what a cut removes, as it lies in the log, before the cut: whole or not at all (hazards.md#incomplete-salvage).
+ * Thread-safe; files are written on the executor.
  */
 final class Salvage {
     private static final int READ_BYTES = 4 << 20;

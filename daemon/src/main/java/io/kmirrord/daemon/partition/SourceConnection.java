@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public record SourceConnection(SourceProfile profile, WireClient client) implements AutoCloseable {
     /**
-     * Returns the source for what surrounds its records; nothing is connected yet. To be closed before this.
+     * Returns the Admin client of the source; nothing is connected yet. To be closed before this.
      *
      * @param mirror whose name the clients carry
      */

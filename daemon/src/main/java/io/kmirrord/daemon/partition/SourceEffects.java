@@ -198,9 +198,9 @@ final class SourceEffects {
     }
 
     /**
-     * Confirms that the topic there is the one that was copied: positions are requested by name, and a topic that was created
-     * anew looks like one that lost its data. Where it has no id, the first batch that both may hold tells: the first one here
-     * that the source has not removed.
+     * Confirms that the topic there is the one that was copied: positions are requested by name, and a topic that was
+     * created anew looks like one that lost its data. Where it has no id, the first batch that both may hold decides:
+     * the first one here that the source has not removed.
      */
     CompletableFuture<Void> confirmTopic(MirrorPartition partition) {
         return source(partition)

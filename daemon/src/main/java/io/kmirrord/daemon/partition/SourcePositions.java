@@ -25,8 +25,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the source's own state topic: where it stopped to mirror from us, and by which mirrors it has its topics. Only what
- * its metadata denies is absent; whatever cannot be read is {@link SourcePosition.Unreadable} (hazards.md#full-copy-after-a-drill). Thread-safe.
+ * Reads the source's own state topic: where it stopped to mirror from us, and by which mirrors it has its topics. Only
+ * what its metadata denies is absent; whatever cannot be read is {@link SourcePosition.Unreadable}
+ * (hazards.md#full-copy-after-a-drill). Thread-safe.
  */
 final class SourcePositions implements AutoCloseable {
     /** Unused for that long at least: one reader serves all partitions that prepare together. */

@@ -74,7 +74,7 @@ final class StateEffects {
                 .execute(task);
     }
 
-    /** Tombstones what this state beat, once everybody can see that it did. */
+    /** Writes tombstones for the states that this one replaced, once all readers can see this one. */
     private void tidy(PartitionId id, Recorded recorded) {
         CompletableFuture<?> unused = topic.read(view -> view.partition(id)
                         .filter(winner -> winner.id().generation()

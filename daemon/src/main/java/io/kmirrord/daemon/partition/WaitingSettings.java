@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Settings of the source by which it keeps less, and which are not applied here yet. Pure. */
+/** Finds source configs that shorten retention and are not applied here yet. Pure. */
 final class WaitingSettings {
     private static final Set<String> RETENTION = Set.of("cleanup.policy", "retention.bytes", "retention.ms");
 

@@ -17,7 +17,7 @@ public record BatchRange(
     /** No log of a real source comes there; above it offsets could not be added up any more. */
     public static final long MOST_OFFSET = 1L << 60;
 
-    /** Returns whether a log may begin or end there. Sources tell -1 where they do not know. */
+    /** Returns whether a log may begin or end there. Sources report -1 where they do not know. */
     public static boolean isOffset(long offset) {
         return offset >= 0 && offset <= MOST_OFFSET;
     }

@@ -10,7 +10,7 @@ import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.random.RandomGenerator;
 
-/** From BEGIN to the first fetch. Pure. */
+/** Decides the steps of a copy from BEGIN to the first fetch. Pure. */
 final class BeginRules {
     private final Recovery recovery;
 

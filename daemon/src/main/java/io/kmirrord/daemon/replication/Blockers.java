@@ -18,7 +18,7 @@ public final class Blockers {
      *
      * @param clusterId of the source that this generation copied from, null if it copied from none yet
      */
-    public static SourceStatus around(
+    public static SourceStatus status(
             TopicIdPartition partition, String topic, @Nullable String clusterId, SourceView view) {
         SourceTopic source = view.topics().get(topic);
         Failure blocker = blocker(partition, topic, clusterId, view, source);

@@ -41,7 +41,7 @@ public final class BrokerFetcher implements AutoCloseable {
     /**
      * Makes a fetcher; nothing is connected before the first fetch.
      *
-     * @param refresh asks for source metadata; called when the broker cannot be asked
+     * @param refresh asks for source metadata; called when the broker cannot be reached
      */
     public BrokerFetcher(
             EventQueue queue,

@@ -19,10 +19,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proves, where the source has no topic ids, that fetched data follows what is here already: a topic that was deleted and
- * created anew between two fetches answers at the same offsets and epochs, and no error tells (measured with Kafka 2.1.1:
- * 235 ms from deletion to creation). The batch before the data is fetched again after it: if that is ours, so is the data's log.
- * What is not proved is not appended; the copy begins again and finds out why. Confined to the shard's queue.
+ * Checks that fetched data continues the local log, for sources without topic ids. A topic that was deleted and
+ * recreated between two fetches answers at the same offsets and epochs, without an error (measured with Kafka 2.1.1:
+ * 235 ms from deletion to creation). The batch before the data is fetched again after it: if that is ours, so is the
+ * data's log. What is not proved is not appended; the copy begins again and finds out why. Confined to the shard's
+ * queue.
  */
 final class ContinuityChecks {
     private static final Duration LONGEST = Duration.ofMinutes(1);

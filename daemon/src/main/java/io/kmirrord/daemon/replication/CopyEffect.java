@@ -37,7 +37,7 @@ public sealed interface CopyEffect {
     /** Passes a report to the partition's state machine. No outcome. */
     record Report(CopyReport report) implements CopyEffect {}
 
-    /** Asks for source metadata soon; what changed comes as Surrounded. */
+    /** Requests source metadata soon; a change comes back as an event. */
     record RefreshSource() implements CopyEffect {}
 
     /** Outcome: TimerFired. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface CopyEvent {
 
     /** Leadership at the source, or an blocker of the topic, changed. */
-    record Surrounded(SourceStatus around) implements CopyEvent {}
+    record SourceChanged(SourceStatus status) implements CopyEvent {}
 
     /** The outcome of an effect, or of a fetch, of one attempt. */
     sealed interface Outcome extends CopyEvent {
@@ -55,7 +55,7 @@ public sealed interface CopyEvent {
     /** The source's log differs from ours: it ends the epoch requested, or a lower one, below our end. */
     record Diverged(long attempt, int epoch, long endOffset) implements Outcome {}
 
-    /** The source refused, with a code, or could not be asked ({@link Errors#NONE}). */
+    /** The source refused, with a code, or could not be reached ({@link Errors#NONE}). */
     record SourceFailed(long attempt, Errors error, String message) implements Outcome {}
 
     /** Fetched bytes that are not to be appended: no record batches, or some that would harm the broker. */

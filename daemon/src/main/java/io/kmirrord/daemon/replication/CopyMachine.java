@@ -47,8 +47,8 @@ public final class CopyMachine {
         if (state instanceof Ended) {
             return CopyStep.stay(state);
         }
-        if (event instanceof CopyEvent.Surrounded surrounded) {
-            return surrounded(state, surrounded.around());
+        if (event instanceof CopyEvent.SourceChanged sourceChanged) {
+            return sourceChanged(state, sourceChanged.status());
         }
         CopyEvent.Outcome outcome = (CopyEvent.Outcome) event;
         if (outcome.attempt() != state.head().attempt()) {
@@ -63,8 +63,8 @@ public final class CopyMachine {
         return state instanceof Copying it ? copying.step(it, outcome, random) : CopyStep.stay(state);
     }
 
-    private CopyStep surrounded(CopyState state, SourceStatus now) {
-        SourceStatus before = state.head().around();
+    private CopyStep sourceChanged(CopyState state, SourceStatus now) {
+        SourceStatus before = state.head().status();
         if (now.equals(before)) {
             return CopyStep.stay(state);
         }
@@ -84,11 +84,11 @@ public final class CopyMachine {
     /** Returns the phase of a copy by the source's status alone, with nothing under way. */
     private CopyStep from(Head given, String why) {
         Head head = given.next();
-        Failure blocker = head.around().blocker();
+        Failure blocker = head.status().blocker();
         if (blocker != null) {
             return recovery.end(head, new CopyReport.Failed(blocker), blocker.detail());
         }
-        SourceLeader source = head.around().source();
+        SourceLeader source = head.status().source();
         if (source == null) {
             return CopyStep.move(new Waiting(head), "no leader known at the source: " + why);
         }

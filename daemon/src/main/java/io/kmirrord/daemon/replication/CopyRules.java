@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Fetch, append, follow the log start. Pure. */
+/** Decides the steps of a running copy: fetch, append, and follow the log start. Pure. */
 final class CopyRules {
     private final Limits limits;
     private final Recovery recovery;
@@ -85,7 +85,8 @@ final class CopyRules {
                     random);
         }
         if (batches.highestEpoch() > sourceEpoch) {
-            // No checksum covers the epoch of a batch: believed only when metadata confirms it (hazards.md#corrupt-leader-epoch).
+            // No checksum covers the epoch of a batch: believed only when metadata confirms it
+            // (hazards.md#corrupt-leader-epoch).
             return recovery.doubt(
                     head,
                     FailureCode.CORRUPT_EPOCH,

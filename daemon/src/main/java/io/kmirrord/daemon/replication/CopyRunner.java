@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One copy under one leadership: holds its state, steps it, tells what it reports. Confined to the shard's queue. */
+/**
+ * Runs the {@link CopyMachine} of one partition under one leadership, and passes on its reports. Confined to the
+ * shard's queue.
+ */
 public final class CopyRunner {
     private static final Logger LOG = LoggerFactory.getLogger(CopyRunner.class);
 
@@ -148,7 +151,10 @@ public final class CopyRunner {
         handle(event, null);
     }
 
-    /** The source has nothing new. Thousands of idle partitions are told that again and again, so it takes little where it is no news. */
+    /**
+     * The source has nothing new. Thousands of idle partitions get this call repeatedly, so it must be cheap when
+     * nothing has changed.
+     */
     void unchanged(long attempt, long highWatermark, long logStart) {
         Progress progress = progress();
         if (stopping || progress == null || attempt != attempt() || !progress.isNoNews(highWatermark, logStart)) {

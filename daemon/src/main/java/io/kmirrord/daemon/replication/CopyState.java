@@ -27,21 +27,21 @@ public sealed interface CopyState {
      * @param failures of every kind, in a row, since the last append that succeeded
      * @param doubts those of them that are reported after some in a row
      */
-    record Head(int leaderEpoch, SourceStatus around, long attempt, int failures, int doubts) {
+    record Head(int leaderEpoch, SourceStatus status, long attempt, int failures, int doubts) {
         Head next() {
-            return new Head(leaderEpoch, around, attempt + 1, failures, doubts);
+            return new Head(leaderEpoch, status, attempt + 1, failures, doubts);
         }
 
         Head failed() {
-            return new Head(leaderEpoch, around, attempt + 1, failures + 1, doubts);
+            return new Head(leaderEpoch, status, attempt + 1, failures + 1, doubts);
         }
 
         Head doubted() {
-            return new Head(leaderEpoch, around, attempt + 1, failures + 1, doubts + 1);
+            return new Head(leaderEpoch, status, attempt + 1, failures + 1, doubts + 1);
         }
 
         Head succeeded() {
-            return failures == 0 ? this : new Head(leaderEpoch, around, attempt, 0, 0);
+            return failures == 0 ? this : new Head(leaderEpoch, status, attempt, 0, 0);
         }
 
         Head with(SourceStatus sourceStatus) {
@@ -50,7 +50,7 @@ public sealed interface CopyState {
 
         /** The leader at the source; only states that need one are built while there is one. */
         SourceLeader source() {
-            SourceLeader source = around.source();
+            SourceLeader source = status.source();
             if (source == null) {
                 throw new IllegalStateException("no source leader in attempt " + attempt);
             }

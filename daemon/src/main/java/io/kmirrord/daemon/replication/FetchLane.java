@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One fetch session and what it is wanted to fetch. One request at a time. Confined to the shard's queue. */
+/** Runs one fetch session for a changing set of partitions. One request at a time. Confined to the shard's queue. */
 final class FetchLane implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FetchLane.class);
     /** One broken connection is mended unseen; the session backs off before it connects again. */
@@ -209,7 +209,7 @@ final class FetchLane implements AutoCloseable {
     private void reportUnchanged() {
         for (Wanted each : List.copyOf(wanted.values())) {
             SourceLog log = each.log();
-            // A listener that was told before may have changed what is wanted.
+            // A listener that was called before may have changed what is wanted.
             boolean still = (changed.isEmpty() && removed.isEmpty()) || isAnswered(each.target());
             if (log.highWatermark >= 0 && still) {
                 each.target().listener().unchanged(log.highWatermark, log.start);

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.replication;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.WireException;
 
-/** Told what became of a {@link FetchTarget}, on the shard's queue. */
+/** Receives the result of a {@link FetchTarget}, on the shard's queue. */
 public interface FetchListener {
 
     /**
@@ -18,6 +18,6 @@ public interface FetchListener {
      * thousands of partitions; the fetch goes on. */
     default void unchanged(long highWatermark, long logStart) {}
 
-    /** The broker could not be asked, more than once in a row; the target is done. */
+    /** The broker could not be reached, more than once in a row; the target is done. */
     void failed(WireException problem);
 }

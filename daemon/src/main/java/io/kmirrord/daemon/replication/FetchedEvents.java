@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Says in an event what a fetch brought, without touching its records. Pure. */
+/** Converts a fetch response to a copy event, without reading its records. Pure. */
 final class FetchedEvents {
     private FetchedEvents() {}
 

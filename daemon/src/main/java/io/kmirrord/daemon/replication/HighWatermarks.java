@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks for high watermarks that no append will tell, in one request for all partitions that wait. One request at a
- * time. Confined to the shard's queue.
+ * Requests the high watermarks that no append response will bring, in one request for all waiting partitions. One
+ * request at a time. Confined to the shard's queue.
  */
 final class HighWatermarks {
     private static final int MAX_PARTITIONS = 500;

@@ -46,7 +46,7 @@ public final class MirrorCopies implements AutoCloseable {
     private final SourceEnds sourceEnds;
     private final ContentChecks checks;
     private final Set<CopyRunner> runners = new LinkedHashSet<>();
-    /** Those that may lack records, or replicas of them: the others need no look. */
+    /** Those that may lack records, or replicas of them: the others need no check. */
     private final Set<CopyRunner> unsettled = new LinkedHashSet<>();
 
     private final Map<Integer, BrokerFetcher> fetchers = new HashMap<>();
@@ -74,7 +74,7 @@ public final class MirrorCopies implements AutoCloseable {
     /** Takes over a newer view of the source. */
     public void view(SourceView now) {
         view = now;
-        List.copyOf(runners).forEach(this::surround);
+        List.copyOf(runners).forEach(this::reportSource);
     }
 
     /** Takes over which topics may not be copied into, whatever the source says of them, and why. */
@@ -83,7 +83,7 @@ public final class MirrorCopies implements AutoCloseable {
             return;
         }
         blocked = topics;
-        List.copyOf(runners).forEach(this::surround);
+        List.copyOf(runners).forEach(this::reportSource);
     }
 
     /**
@@ -97,14 +97,14 @@ public final class MirrorCopies implements AutoCloseable {
         runners.add(runner);
         if (sourceStatus(runner).blocker() == null) {
             // Not within the call: what it reports at once must find the caller ready.
-            queue.post(() -> surround(runner));
+            queue.post(() -> reportSource(runner));
         } else {
-            // The view is from before, and who begins may have mended what it tells of: the source is asked anew, and
-            // believed as soon as it has answered, however long that takes.
+            // The view is older than this copy, and an operator may have fixed the cause since. So the copy waits for
+            // new source metadata, however long that takes.
             doubting.add(runner);
             queue.then(settings.answer().get(), (answered, problem) -> {
                 if (doubting.remove(runner)) {
-                    surround(runner);
+                    reportSource(runner);
                 }
             });
         }
@@ -120,21 +120,21 @@ public final class MirrorCopies implements AutoCloseable {
         return runner.stop();
     }
 
-    private void surround(CopyRunner runner) {
+    private void reportSource(CopyRunner runner) {
         SourceTopic topic = view.topics().get(runner.target().topic());
         runner.sourceId(topic == null ? Uuid.ZERO_UUID : topic.idThere());
-        runner.handle(new CopyEvent.Surrounded(sourceStatus(runner)));
+        runner.handle(new CopyEvent.SourceChanged(sourceStatus(runner)));
     }
 
     private SourceStatus sourceStatus(CopyRunner runner) {
         CopyRunner.Target target = runner.target();
-        SourceStatus around = Blockers.around(target.partition(), target.topic(), target.sourceClusterId(), view);
+        SourceStatus status = Blockers.status(target.partition(), target.topic(), target.sourceClusterId(), view);
         Failure recorded = blocked.get(target.topic());
         Failure blocker = recorded == null ? settings.blocked().apply(target.topic()) : recorded;
         if (blocker != null) {
-            return new SourceStatus(around.source(), blocker);
+            return new SourceStatus(status.source(), blocker);
         }
-        return around.blocker() != null && doubting.contains(runner) ? new SourceStatus(null, null) : around;
+        return status.blocker() != null && doubting.contains(runner) ? new SourceStatus(null, null) : status;
     }
 
     /** Wall clock of the source's last answer, -1 while it answers. */
@@ -161,7 +161,7 @@ public final class MirrorCopies implements AutoCloseable {
         unsettled.add(runner);
     }
 
-    /** Asks for local high watermarks that no append will tell; to be called several times a second. */
+    /** Asks for local high watermarks that no append will report; to be called several times a second. */
     public void pollHighWatermarks() {
         unsettled.removeIf(MirrorCopies::isSettled);
         List<CopyRunner> requested = highWatermarks.poll(unsettled);
@@ -176,7 +176,10 @@ public final class MirrorCopies implements AutoCloseable {
         return progress == null || progress.isSettled();
     }
 
-    /** Asks the source for ends that no fetch will tell soon, and says how far its copies are behind; to be called once a second. */
+    /**
+     * Asks the source for ends that no fetch will report soon, and says how far its copies are behind; to be called
+     * once a second.
+     */
     public void followSource() {
         sourceEnds.poll(runners, System.nanoTime(), unchangedEvery());
         long sum = 0;

@@ -49,7 +49,7 @@ public record Progress(
         return bytes;
     }
 
-    /** The high watermark must be requested: something waits for it, and no append in flight will tell it. */
+    /** The high watermark must be requested: something waits for it, and no append in flight will report it. */
     public boolean wantsHighWatermark() {
         return appendsInFlight == 0 && log.highWatermark() < log.end();
     }

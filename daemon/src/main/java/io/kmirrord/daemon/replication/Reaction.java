@@ -40,7 +40,7 @@ public enum Reaction {
         };
     }
 
-    /** For a code of the source; {@link Errors#NONE} is a source that could not be asked. */
+    /** For a code of the source; {@link Errors#NONE} is a source that could not be reached. */
     public static Reaction to(Errors error) {
         return switch (error) {
             case NONE -> REFRESH;

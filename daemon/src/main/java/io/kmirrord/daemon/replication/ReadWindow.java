@@ -38,7 +38,7 @@ record ReadWindow(
     private static final int MOST_BYTES = 8 << 20;
     private static final int USUAL_BYTES = 4 << 20;
     private static final int BATCHES = 8;
-    /** Room for what surrounds the records, so that answers fill the buffers of the pool. */
+    /** Room for the headers of a response, so that answers fill the buffers of the pool. */
     private static final int FRAME_BYTES = 8 << 10;
 
     private static ReadWindow begin(int reads, int most) {

@@ -63,7 +63,7 @@ final class SourceEnds {
     private static void report(Requested who, @Nullable ListedOffset end) {
         Progress progress = who.runner().progress();
         if (end != null && end.error() == Errors.NONE && progress != null) {
-            // A fetch may have told more since: the copy must not pass for level by an end from before.
+            // A fetch may have reported a later end since. An old end must not make the copy count as caught up.
             long highWatermark = Math.max(end.offset(), progress.sourceHighWatermark());
             who.runner().handle(new CopyEvent.Fetched(who.attempt(), null, highWatermark, progress.sourceLogStart()));
         }

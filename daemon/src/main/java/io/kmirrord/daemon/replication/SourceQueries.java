@@ -17,7 +17,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** The two questions to the source that are no fetch. Thread-safe; sinks are called on an event loop. */
+/**
+ * Sends the two requests of a copy that are not fetches to the source. Thread-safe; sinks are called on an event loop.
+ */
 final class SourceQueries {
     private final WireClient source;
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Status of a partition by the source's metadata.
  *
- * @param source null while the source has, or tells, no leader
+ * @param source null while the source has, or reports, no leader
  * @param blocker why the topic must not be copied (another topic id, another cluster, ...), or null
  */
 public record SourceStatus(

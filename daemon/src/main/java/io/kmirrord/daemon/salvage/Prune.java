@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes salvages as asked. Idempotent: one that is not there is deleted. Blocks. */
+/** Deletes the salvages that an operator has selected. Idempotent: one that is not there is deleted. Blocks. */
 final class Prune {
     private static final Logger LOG = LoggerFactory.getLogger(Prune.class);
 
     private final SalvageStore store;
     private final Map<RecordKey.Salvage, SalvageManifest> present = new HashMap<>();
 
-    /** @param present what lies on the disk; nothing else is ever deleted, whatever is asked */
+    /** @param present what lies on the disk; nothing else is ever deleted, whatever is requested */
     Prune(SalvageStore store, List<SalvageManifest> present) {
         this.store = store;
         present.forEach(manifest -> this.present.put(manifest.key(), manifest));

@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the inventory of this node's salvages in the state topic, and deletes those that an operator asks to delete. All
- * in rounds, one at a time: read what the topic says, delete what is asked, look at the disk, write what differs. A round
- * that fails is repeated; none of it ever hinders a cut. Confined to its queue, but for {@link #start} and {@link #saved};
- * ends with the queue.
+ * Keeps the inventory of this node's salvages in the state topic, and deletes those that an operator asks to delete.
+ * Works in rounds, one at a time: read the topic, carry out requested deletions, list the files, write the differences.
+ * A round that fails is repeated; none of it ever hinders a cut. Confined to its queue, but for {@link #start} and
+ * {@link #saved}; ends with the queue.
  */
 public final class SalvageInventory {
     private static final Logger LOG = LoggerFactory.getLogger(SalvageInventory.class);

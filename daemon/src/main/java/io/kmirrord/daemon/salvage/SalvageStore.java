@@ -22,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The salvages on this host: {@code <dir>/<mirror>/<topic>-<partition>/<generation>-<leader epoch>-<step>.log}, batches as
- * they lay in the log, and beside each file its {@link SalvageManifest}, written last (hazards.md#incomplete-salvage). A file without a manifest is
- * no salvage: see {@link OrphanFiles}. A whole salvage is never written to again. Daemons of several nodes may share the
- * folder: each sees its own. Thread-safe; every method blocks.
+ * The salvages on this host: {@code <dir>/<mirror>/<topic>-<partition>/<generation>-<leader epoch>-<step>.log}, batches
+ * as they lay in the log, and beside each file its {@link SalvageManifest}, written last
+ * (hazards.md#incomplete-salvage). A file without a manifest is no salvage: see {@link OrphanFiles}. A whole salvage is
+ * never written to again. Daemons of several nodes may share the folder: each sees its own. Thread-safe; every method
+ * blocks.
  */
 public final class SalvageStore {
     private static final Logger LOG = LoggerFactory.getLogger(SalvageStore.class);

@@ -6,9 +6,9 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 
 /**
- * Keeps one repeated piece of work to a small share of a core, however many partitions it looks at: the pause between two runs grows with
- * the processor time that a run takes. Time that a run waits for a busy machine does not count, and neither does a single run that takes
- * longer than the one before, as the first ones of a process do. Not thread-safe.
+ * Keeps one repeated piece of work to a small share of a core, however many partitions it checks: the pause between two
+ * runs grows with the processor time that a run takes. Time that a run waits for a busy machine does not count, and
+ * neither does a single run that takes longer than the one before, as the first ones of a process do. Not thread-safe.
  */
 public final class CpuShare {
     /** One run in 400 times its own processor time. */

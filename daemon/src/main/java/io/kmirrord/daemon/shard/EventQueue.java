@@ -51,8 +51,8 @@ public final class EventQueue implements AutoCloseable {
     }
 
     /**
-     * Makes the outcome of a future an event; it is dropped when the queue is closed by then. A failure is told without what
-     * futures wrap around it.
+     * Makes the outcome of a future an event; it is dropped when the queue is closed by then. A failure is reported
+     * without what futures wrap around it.
      */
     public <T> void then(CompletableFuture<T> future, Outcome<T> outcome) {
         CompletableFuture<T> unused = future.whenComplete(
@@ -75,7 +75,10 @@ public final class EventQueue implements AutoCloseable {
         }
     }
 
-    /** Runs an event again and again, the delay between the end of one and the start of the next; longer by {@link CpuShare}. */
+    /**
+     * Runs an event again and again, the delay between the end of one and the start of the next; longer by
+     * {@link CpuShare}.
+     */
     public void repeat(Runnable event, Duration delay) {
         repeat(event, delay, new CpuShare());
     }

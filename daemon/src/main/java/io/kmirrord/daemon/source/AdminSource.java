@@ -116,7 +116,7 @@ public final class AdminSource implements SourceAdmin {
                     java.util.Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
             partitions.forEach(partition -> answers.put(
                     partition, Answers.future(requested.partitionResult(partition)).handle((state, problem) -> {
-                        // Only to tell more: who may not be asked, or is too old for it, is left out.
+                        // This only adds detail, so a broker that denies the request or is too old for it is skipped.
                         return problem == null ? writers(state.activeProducers(), sinceMs) : List.of();
                     })));
             return CompletableFuture.allOf(answers.values().toArray(new CompletableFuture<?>[0]))

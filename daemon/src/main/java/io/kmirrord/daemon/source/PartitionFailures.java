@@ -41,7 +41,7 @@ public final class PartitionFailures {
         };
     }
 
-    /** For a code of the source; {@link Errors#NONE} is a source that could not be asked. */
+    /** For a code of the source; {@link Errors#NONE} is a source that could not be reached. */
     public static FailureCode ofSource(Errors error) {
         return switch (error) {
             case NONE -> FailureCode.SOURCE_UNREACHABLE;

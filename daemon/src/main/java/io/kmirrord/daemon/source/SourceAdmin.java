@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 
-/** A source asked for what surrounds its records. Thread-safe, does not block. */
+/** Admin client of a source cluster, for groups, configs and ACLs. Thread-safe, does not block. */
 public interface SourceAdmin extends AutoCloseable {
 
     /** Its ACLs, with what this host allows of them. */
@@ -20,7 +20,7 @@ public interface SourceAdmin extends AutoCloseable {
     /** Asks which cluster it is. */
     CompletableFuture<String> clusterId();
 
-    /** Forgets what brokers there are: who is asked next is found by the bootstrap addresses. */
+    /** Forgets the known brokers: the next request starts from the bootstrap addresses. */
     void forget();
 
     /** The configs of its topics. */
@@ -38,8 +38,8 @@ public interface SourceAdmin extends AutoCloseable {
     /**
      * Producers that partitions have seen lately.
      *
-     * @return by partition, a text for each that wrote at or after {@code sinceMs} by the source's clock; partitions that
-     *     cannot be asked are left out, as are all of sources before 2.8
+     * @return by partition, a text for each that wrote at or after {@code sinceMs} by the source's clock; partitions
+     *     that do not answer are left out, as are all of sources before 2.8
      */
     CompletableFuture<Map<TopicPartition, List<String>>> producers(Set<TopicPartition> partitions, long sinceMs);
 

@@ -24,7 +24,7 @@ public record SourceTopic(String name, UUID id, boolean kafkaId, Map<Integer, Pa
      * A partition.
      *
      * @param leaderId -1 for none
-     * @param epoch -1 where the source does not tell
+     * @param epoch -1 where the source does not report it
      */
     public record Partition(int leaderId, int epoch) {}
 

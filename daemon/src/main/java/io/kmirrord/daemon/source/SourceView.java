@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last answer of the source. Immutable.
+ * Latest metadata of a source cluster. Immutable.
  *
  * @param topics those requested that exist, by name
  * @param unavailable why a topic requested is not in {@code topics}, by name

@@ -50,7 +50,7 @@ public final class SourceViews {
             SourceTopic known = before.topics().get(name);
             if (topic.error() == Errors.NONE) {
                 SourceTopic reported = topic(answer.clusterId(), name, topic);
-                // Mostly nothing has changed: the one that is known needs no other look when views are compared.
+                // Usually nothing has changed. Reusing the known object makes the comparison of views cheap.
                 topics.put(name, known != null && known.equals(reported) ? known : merge(known, reported));
             } else if (topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
                 SourceView.Denial denial = before.denied()

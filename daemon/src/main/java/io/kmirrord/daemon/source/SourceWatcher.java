@@ -44,7 +44,7 @@ public final class SourceWatcher {
 
     private SourceView view = SourceView.NONE;
     private @Nullable String lastProblem;
-    /** Wait for the answer to a question that is yet to be asked, and to the one under way. */
+    /** Futures that wait for the next request, and for the one in flight. */
     private List<CompletableFuture<Void>> waiting = new ArrayList<>();
 
     private List<CompletableFuture<Void>> requested = new ArrayList<>();
@@ -104,7 +104,7 @@ public final class SourceWatcher {
     /**
      * Asks soon. Thread-safe.
      *
-     * @return completes on the queue once the source has answered a question that was asked after this call, after the
+     * @return completes on the queue once the source has answered a request that was sent after this call, after the
      *     listener was called with what that changed; also if it refused for good, never while it cannot be reached
      */
     public CompletableFuture<Void> answer() {

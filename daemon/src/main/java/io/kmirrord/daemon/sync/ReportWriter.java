@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes down what a sync leaves alone, so that nobody has to read the log of the right daemon to find out. What cannot be
- * written is logged: the next round writes it. Blocks, but for {@link #records}.
+ * Writes the items that a sync skips to the state topic, so that operators need not search the daemons' logs. What
+ * cannot be written is logged: the next round writes it. Blocks, but for {@link #records}.
  *
  * @param subject of the reports
  */

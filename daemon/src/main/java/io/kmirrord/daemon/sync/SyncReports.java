@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Reports of what a sync leaves alone. Pure. */
+/** Builds and reads the reports of items that a sync skips. Pure. */
 public final class SyncReports {
     /** Subject of the reports of topic discovery. */
     public static final String TOPICS = "topics";
@@ -38,8 +38,8 @@ public final class SyncReports {
     }
 
     /**
-     * Those that are told by name, in their order: of each reason as many as of any other, as far as it has them, so that a
-     * frequent one does not hide what a rare one is about.
+     * Selects the items that are reported by name, in their order. Each reason gets an equal share, so that a frequent
+     * reason does not hide a rare one.
      */
     private static List<Skipped> shown(List<Skipped> skipped) {
         Map<String, Integer> seen = new HashMap<>();
@@ -59,7 +59,7 @@ public final class SyncReports {
     /**
      * Returns the report of a node, and the end of those of others; nothing where it says what it said.
      *
-     * @param before as {@link #of} tells
+     * @param before as {@link #of} returns them
      * @param key of the node's own
      */
     public static List<StateRecord> changes(

@@ -24,7 +24,7 @@ final class PartitionRun {
     /** A copy that differs so often is another log: there is no use in reading it to its end. */
     private static final int MOST_DIFFERENCES = 100;
 
-    /** Surroundings of a run. Every method may end it by an exception. */
+    /** Callbacks that a run needs from its caller. Every method may end it by an exception. */
     interface Host {
         /** Lets time pass. */
         void pause(long ms) throws InterruptedException;

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Verifier implements StateTopic.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Verifier.class);
-    /** Between two looks for something to do, unless the state topic says that there is. */
+    /** Time between two checks for work, unless a change of the state topic triggers one. */
     private static final Duration IDLE = Duration.ofSeconds(30);
     /** The same while something is wanted: a partition may become ready for it. */
     private static final Duration SOON = Duration.ofSeconds(5);

@@ -29,7 +29,7 @@ public final class FakeTopics implements SourceAccess {
     private SourcePolicy policy = SourcePolicy.EVERYTHING;
     private @Nullable RuntimeException failure;
 
-    /** What surrounds its records. */
+    /** Its groups, configs and ACLs. */
     public FakeAdmin admin() {
         return admin;
     }

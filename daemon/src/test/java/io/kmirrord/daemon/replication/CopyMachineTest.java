@@ -39,8 +39,8 @@ final class CopyMachineTest {
         return state.head().attempt();
     }
 
-    private void surround(@Nullable SourceLeader source) {
-        play(new CopyEvent.Surrounded(new SourceStatus(source, null)));
+    private void reportSource(@Nullable SourceLeader source) {
+        play(new CopyEvent.SourceChanged(new SourceStatus(source, null)));
     }
 
     private static CopyEffect seen(int epoch) {
@@ -73,7 +73,7 @@ final class CopyMachineTest {
 
     /** Led at epoch 15, log [0, 100) up to epoch 4, replicated. */
     private void mirroring() {
-        surround(SOURCE);
+        reportSource(SOURCE);
         begun(0, 100, 100, 4);
         play(new CopyEvent.TailChecked(attempt(), 4, 100, Tail.ABSENT));
         assertThat(state.phase()).isEqualTo(CopyPhase.COPYING);
@@ -93,17 +93,17 @@ final class CopyMachineTest {
 
     @Test
     void beginsWhenLedHereAndTheSourceHasALeader() {
-        surround(null);
+        reportSource(null);
         assertThat(state.phase()).isEqualTo(CopyPhase.WAITING);
         assertThat(effects).isEmpty();
-        surround(SOURCE);
+        reportSource(SOURCE);
         assertThat(state.phase()).isEqualTo(CopyPhase.BEGINNING);
         assertThat(effects).containsExactly(seen(5), new CopyEffect.Begin(attempt(), 15, 5));
     }
 
     @Test
     void anEmptyLogIsFetchedFromItsEndAtOnce() {
-        surround(SOURCE);
+        reportSource(SOURCE);
         begun(0, 0, 0, -1);
         assertThat(state.phase()).isEqualTo(CopyPhase.COPYING);
         assertThat(effects).containsExactly(new CopyEffect.Fetch(attempt(), SOURCE, 0, -1));
@@ -111,7 +111,7 @@ final class CopyMachineTest {
 
     @Test
     void theTailIsComparedBeforeTheFirstFetch() {
-        surround(SOURCE);
+        reportSource(SOURCE);
         begun(0, 100, 100, 4);
         assertThat(effects).containsExactly(new CopyEffect.CheckTail(attempt(), 5, 4));
         play(new CopyEvent.TailChecked(attempt(), 4, 170, Tail.ABSENT));
@@ -120,7 +120,7 @@ final class CopyMachineTest {
 
     @Test
     void anotherBatchUnderTheSameEpochsIsATopicThatWasCreatedAnew() {
-        surround(SOURCE);
+        reportSource(SOURCE);
         begun(0, 100, 100, 4);
         play(new CopyEvent.TailChecked(attempt(), 4, 170, Tail.DIFFERENT));
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
@@ -131,7 +131,7 @@ final class CopyMachineTest {
     @Test
     @DisplayName("Diverged log end: the end offset of a lower epoch is no common tail")
     void epochAndEndMustBothFit() {
-        surround(SOURCE);
+        reportSource(SOURCE);
         begun(0, 100, 100, 4);
         play(new CopyEvent.TailChecked(attempt(), 3, 100, Tail.ABSENT));
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
@@ -208,13 +208,13 @@ final class CopyMachineTest {
     @Test
     @DisplayName("Missing agent: nothing is opened while DLE is not strictly above SLE")
     void waitsForAHigherLeaderEpoch() {
-        surround(new SourceLeader(1, 15));
+        reportSource(new SourceLeader(1, 15));
         assertThat(state.phase()).isEqualTo(CopyPhase.WAITING);
         assertThat(effects).containsExactly(seen(15));
-        surround(new SourceLeader(1, 14));
+        reportSource(new SourceLeader(1, 14));
         assertThat(effects).contains(new CopyEffect.Begin(attempt(), 15, 14));
         begun(0, 0, 0, -1);
-        surround(new SourceLeader(1, 15));
+        reportSource(new SourceLeader(1, 15));
         assertThat(state.phase()).isEqualTo(CopyPhase.WAITING);
         assertThat(effects).containsExactly(new CopyEffect.StopFetch(), seen(15));
     }
@@ -226,7 +226,7 @@ final class CopyMachineTest {
             if (round > 1) {
                 play(new CopyEvent.TimerFired(attempt()));
             } else {
-                surround(SOURCE);
+                reportSource(SOURCE);
             }
             begun(0, 0, 0, -1);
             fetched(10, 6, 100);
@@ -251,7 +251,7 @@ final class CopyMachineTest {
         assertThat(reported())
                 .isEqualTo(new CopyReport.Diverged(
                         Divergence.SHORTER, "the source ends at offset 60, below 100 of the copy"));
-        surround(new SourceLeader(2, 6));
+        reportSource(new SourceLeader(2, 6));
         assertThat(state.phase())
                 .as("a new source leader does not bring the data back")
                 .isEqualTo(CopyPhase.ENDED);
@@ -260,7 +260,7 @@ final class CopyMachineTest {
     @Test
     @DisplayName("Source data loss: a source that was emptied, and maybe written to again, has lost data: no election does that")
     void aSourceThatHoldsNothingOfTheCopyLostIt() {
-        surround(SOURCE);
+        reportSource(SOURCE);
         begun(20, 100, 100, 4);
         play(new CopyEvent.TailChecked(attempt(), 4, 20, Tail.ABSENT));
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
@@ -315,11 +315,11 @@ final class CopyMachineTest {
 
     @Test
     void aForeignEpochMayBeOurOwnOldViewOfTheSource() {
-        surround(SOURCE);
+        reportSource(SOURCE);
         refused(Operation.BEGIN, ErrorCode.FOREIGN_WRITE);
         assertThat(state.phase()).isEqualTo(CopyPhase.WAITING);
         assertThat(effects).contains(new CopyEffect.RefreshSource());
-        surround(new SourceLeader(2, 6));
+        reportSource(new SourceLeader(2, 6));
         refused(Operation.BEGIN, ErrorCode.FOREIGN_WRITE);
         play(new CopyEvent.TimerFired(attempt()));
         refused(Operation.BEGIN, ErrorCode.FOREIGN_WRITE);
@@ -328,7 +328,7 @@ final class CopyMachineTest {
 
     @Test
     void failuresOfOtherKindsDoNotMakeADoubtFinal() {
-        surround(SOURCE);
+        reportSource(SOURCE);
         for (int i = 0; i < 10; i++) {
             play(new CopyEvent.Unanswered(attempt(), Operation.BEGIN, "no bridge"));
             play(new CopyEvent.TimerFired(attempt()));
@@ -339,7 +339,7 @@ final class CopyMachineTest {
 
     @Test
     void aLogThatStartsInsideABatchIsToldItsStartAgain() {
-        surround(SOURCE);
+        reportSource(SOURCE);
         begun(40, 40, 40, -1);
         play(new CopyEvent.Fetched(attempt(), new BatchRange(37, 44, 45, 5, 5, 100, 1), 90, 40));
         assertThat(effects)
@@ -350,10 +350,10 @@ final class CopyMachineTest {
     void anObstacleIsReported() {
         mirroring();
         Failure blocker = new Failure(FailureCode.SOURCE_TOPIC_RECREATED, "another topic id");
-        play(new CopyEvent.Surrounded(new SourceStatus(SOURCE, blocker)));
+        play(new CopyEvent.SourceChanged(new SourceStatus(SOURCE, blocker)));
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
         assertThat(failure()).isEqualTo(blocker);
-        surround(SOURCE);
+        reportSource(SOURCE);
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
     }
 

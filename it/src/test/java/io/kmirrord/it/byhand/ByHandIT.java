@@ -37,7 +37,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The table of the guide: what is done by hand at the destination, and what becomes of it (hazards.md#manual-changes). */
+/**
+ * The table of the guide: what is done by hand at the destination, and what becomes of it (hazards.md#manual-changes).
+ */
 @Tag("long")
 class ByHandIT {
     private static final Duration SOON = Duration.ofSeconds(90);

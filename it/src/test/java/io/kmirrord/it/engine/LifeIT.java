@@ -180,7 +180,10 @@ class LifeIT {
         fixture.mirrors().awaitState(MIRROR, "deleted", 3, StateName.MIRRORING, SOON);
     }
 
-    /** A rollback of the state topic: a stop weeks ago, clients that write since, and a state topic that has forgotten the stop. */
+    /**
+     * A rollback of the state topic: a stop weeks ago, clients that write since, and a state topic that has forgotten
+     * the stop.
+     */
     @Test
     @Tag("long")
     void aRolledBackStateTopicIsNotActedOnAndNothingIsMirroredOver() throws Exception {

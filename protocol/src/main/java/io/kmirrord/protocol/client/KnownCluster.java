@@ -29,7 +29,7 @@ final class KnownCluster {
     private @Nullable String clusterId;
 
     /**
-     * @param clusterId that must answer, null if the first answer tells
+     * @param clusterId that must answer, null if the first answer decides
      */
     KnownCluster(@Nullable String clusterId) {
         this.clusterId = clusterId;
@@ -85,7 +85,10 @@ final class KnownCluster {
         }
     }
 
-    /** Without a topic id the topic may be another one of that name (hazards.md#source-without-topic-ids): then the last answer counts. */
+    /**
+     * Without a topic id the topic may be another one of that name (hazards.md#source-without-topic-ids): then the last
+     * answer counts.
+     */
     private void put(TopicPartition partition, int leaderId, int leaderEpoch, boolean comparable) {
         PartitionLeader known = leaders.get(partition);
         if (known == null || !comparable || leaderEpoch >= known.leaderEpoch()) {

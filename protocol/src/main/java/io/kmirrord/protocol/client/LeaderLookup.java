@@ -22,8 +22,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One question about many partitions: asked at the leaders, asked again where the leader was not the leader or could
- * not be reached, until the deadline. Confined to one event loop.
+ * Sends a lookup for many partitions to their leaders. Retries until the deadline where a leader has moved or cannot be
+ * reached. Confined to one event loop.
  *
  * @param <Q> question about a partition
  * @param <A> answer about a partition

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the leaders up to date from what fetches tell: hints are taken up at once, other signs of a stale leader lead to
- * one metadata request for all topics concerned, paced by the back-off. Thread-safe.
+ * Updates the known leaders from fetch responses. Leader hints apply at once. Other stale-leader errors cause one
+ * metadata request for all affected topics, with back-off. Thread-safe.
  */
 final class LeaderWatch {
 

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 
-/** The client. Thread-safe. */
+/** Implements {@link WireClient} on Netty. Thread-safe. */
 public final class NettyWireClient implements WireClient {
 
     private final WireConfig config;
@@ -44,7 +44,7 @@ public final class NettyWireClient implements WireClient {
     }
 
     /**
-     * Creates a client; nothing is connected before it is asked something.
+     * Creates a client; nothing is connected before the first request.
      *
      * @param resources shared with other clients; not closed with this one
      */

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to one peer: one connection at a time, made when it is needed and made anew when it is lost, with back-off.
+ * Keeps at most one connection to a peer. Connects on demand, and reconnects with back-off.
  * Everybody who asks while a connection is being made waits for that attempt and shares its outcome, so a caller that
  * repeats is slowed down by the back-off and needs none of its own. Thread-safe; futures complete on {@link #loop}.
  */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The place to open clients of the state topic and the progress topic. */
+/** Opens clients of the state topic and the progress topic. */
 @NullMarked
 package io.kmirrord.statetopic.client;
 

@@ -15,7 +15,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Settings of Kafka's clients: those of the caller, below those that correctness depends on. Pure functions. */
 public final class ClientSettings {
-    /** How long a transaction of a writer that died hides later records, plus up to 10 s until the coordinator looks. */
+    /**
+     * How long a transaction of a writer that died hides later records, plus up to 10 s until the coordinator checks.
+     */
     private static final int MIN_TRANSACTION_TIMEOUT_MS = 10_000;
 
     private static final int MAX_TRANSACTION_TIMEOUT_MS = 15_000;
@@ -51,7 +53,8 @@ public final class ClientSettings {
         settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        // A position that the log does not have any more is to be heard of, never to be moved silently (hazards.md#state-topic-rollback).
+        // A position that the log does not have any more is to be heard of, never to be moved silently
+        // (hazards.md#state-topic-rollback).
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks for the reason why a cluster does not answer Kafka's clients. Stateless; blocks for some seconds at most. */
+/** Finds the reason why a cluster does not answer Kafka's clients. Stateless; blocks for some seconds at most. */
 public final class ConnectionCheck {
     private ConnectionCheck() {}
 

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Whom a client logs in as, by its own settings: brokers do not say, and may map the name. Pure functions. */
+/**
+ * Derives a client's principal from its settings. Brokers do not report the principal, and may map the name. Pure
+ * functions.
+ */
 public final class Login {
     /** An option of a login module: a name, and a value with or without quotes. */
     private static final Pattern OPTION = Pattern.compile("(\\w+)\\s*=\\s*(?:\"((?:[^\"\\\\]|\\\\.)*)\"|([^\\s;]+))");

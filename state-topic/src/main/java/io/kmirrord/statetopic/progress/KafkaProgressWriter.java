@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A short queue and a thread: Kafka's producer may block where it is called. */
+/** Writes progress records from a short queue on its own thread, because Kafka's producer may block its caller. */
 public final class KafkaProgressWriter implements ProgressWriter {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaProgressWriter.class);
     private static final int MAX_RECORD_BYTES = 190_000;

@@ -33,8 +33,8 @@ final class FormatCheck {
      *
      * @param magic what its view holds as magic
      * @param holdsRecords whether its view holds any other record
-     * @param untouched whether every partition ended at offset 0 before the view was read: after it, the ends may tell of a
-     *     record that the view lacks because another daemon just wrote it
+     * @param untouched whether every partition ended at offset 0 before the view was read: after it, the ends may
+     *     include a record that the view lacks because another daemon just wrote it
      */
     static Verdict judge(Optional<RecordValue> magic, boolean holdsRecords, boolean untouched, boolean create) {
         if (holdsRecords) {

@@ -62,7 +62,9 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
                 });
     }
 
-    /** Producers with an open transaction, by partition; one that does not answer is asked again with the next look. */
+    /**
+     * Producers with an open transaction, by partition; one that does not answer is asked again with the next check.
+     */
     private CompletableFuture<Map<TopicPartition, List<ProducerState>>> open(Set<Integer> partitions) {
         List<TopicPartition> names = partitions.stream()
                 .map(partition -> new TopicPartition(topic, partition))

@@ -11,12 +11,13 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Judges what was seen of the topic (hazards.md#state-topic-rollback, hazards.md#lost-state-topic). No clock, no I/O. Confined to one thread.
+ * Judges what was seen of the topic (hazards.md#state-topic-rollback, hazards.md#lost-state-topic). No clock, no I/O.
+ * Confined to one thread.
  *
- * <p>LOST is for good, so a doubt must be seen in several looks, which may be answered by different brokers; until then
- * the view is UNREACHABLE. A partition that does not answer, or whose records are not read, makes it UNREACHABLE only
- * after longer than an election or the transaction of a dead writer takes. One without a leader is no reason to stop: with few
- * brokers left some have none, and a failover must go on with the others.
+ * <p>LOST is final, so several checks must confirm a suspected loss. Different brokers may answer them. Until then the
+ * view is UNREACHABLE. A partition that does not answer, or whose records are not read, makes it UNREACHABLE only after
+ * longer than an election or the transaction of a dead writer takes. One without a leader is no reason to stop: with
+ * few brokers left some have none, and a failover must go on with the others.
  */
 final class HealthRules {
     private static final int CHECKS = 5;
@@ -47,12 +48,12 @@ final class HealthRules {
         this.patienceMs = patienceMs;
     }
 
-    /** Takes note that the consumer's position does not exist any more: the next look that is answered decides why. */
+    /** Takes note that the consumer's position does not exist any more: the next check that is answered decides why. */
     void positionVanished(String text) {
         vanished = text;
     }
 
-    /** Returns whether the next look should come soon. */
+    /** Returns whether the next check should come soon. */
     boolean inDoubt() {
         return health.state() == Health.State.UNREACHABLE || !vanished.isEmpty();
     }
@@ -70,7 +71,7 @@ final class HealthRules {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Judges a look. */
+    /** Evaluates the result of a check. */
     Health judge(TopicObservation seen, long nowMs) {
         if (health.state() != Health.State.LOST) {
             health = judgeAnew(seen, nowMs);

@@ -21,7 +21,7 @@ import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The client, once its thread reads. */
+/** Implements {@link StateTopic} on a running view thread. */
 final class KafkaStateTopic implements StateTopic {
     private static final Set<Integer> ALL =
             IntStream.range(0, StatePartitions.COUNT).boxed().collect(Collectors.toUnmodifiableSet());

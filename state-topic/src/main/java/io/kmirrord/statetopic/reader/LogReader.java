@@ -71,7 +71,8 @@ final class LogReader implements AutoCloseable {
         } catch (WakeupException e) {
             return Turn.nothing();
         } catch (OffsetOutOfRangeException e) {
-            // With LogTruncationException, which is one: the log does not have what was read (hazards.md#state-topic-rollback).
+            // With LogTruncationException, which is one: the log does not have what was read
+            // (hazards.md#state-topic-rollback).
             return new Turn(List.of(), Optional.of(vanished(e)), Optional.empty());
         } catch (InterruptException e) {
             return Turn.nothing();

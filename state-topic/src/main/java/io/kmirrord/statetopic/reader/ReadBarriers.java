@@ -14,8 +14,8 @@ import java.util.TreeSet;
 /**
  * The reads to the end that are waited for. Confined to the view's thread; no clock, no I/O.
  *
- * <p>A partition is asked for its end by one question at a time; who comes meanwhile shares the next one, so that
- * thousands of barriers cost few questions, and a partition that does not answer holds up its own alone.
+ * <p>Each partition has at most one end offset request in flight. Barriers that come meanwhile share the next one. So
+ * thousands of barriers cost few requests, and a partition that does not answer delays only its own barriers.
  *
  * <p>The end requested is the HW, not the LSO: a transaction whose commit was acknowledged may have its markers still on
  * their way, and the LSO is below it. The reader, which reads committed records only, passes the HW once they arrived.

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Takes what was read into the view. Confined to the view's thread, but for the counters. */
+/** Decodes consumed records and applies them to the view. Confined to the view's thread, but for the counters. */
 final class RecordIntake {
     private final StateCodec codec = new StateCodec();
     private final StateView view = new StateView();

@@ -14,8 +14,9 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Remembers over restarts which state topic was acted on, in a file per cluster and name: another topic of that name knows
- * nothing of the states that the logs are in (hazards.md#lost-state-topic). Daemons may share the file. Confined to one thread.
+ * Remembers over restarts which state topic was acted on, in a file per cluster and name: another topic of that name
+ * knows nothing of the states that the logs are in (hazards.md#lost-state-topic). Daemons may share the file. Confined
+ * to one thread.
  */
 final class TopicMemory {
     private final Path file;

@@ -36,7 +36,7 @@ final class TopicMonitor {
     private final StateTopicConfig config;
     private final int checkTimeoutMs;
 
-    /** @param checkTimeout how long one question of a look may take */
+    /** @param checkTimeout how long one request of a check may take */
     TopicMonitor(Admin admin, StateTopicConfig config, Duration checkTimeout) {
         this.admin = admin;
         this.config = config;
@@ -44,7 +44,7 @@ final class TopicMonitor {
     }
 
     /**
-     * Looks at the topic. Never fails: a failure is in what it returns.
+     * Checks the topic. Never fails: a failure is in what it returns.
      *
      * @param read next offset to read, by partition
      */

@@ -7,12 +7,12 @@ import java.util.Set;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Result of one look at the topic. Immutable.
+ * Result of one check of the topic. Immutable.
  *
- * @param failure why the cluster could not be asked; empty if it answered
+ * @param failure why the cluster did not answer; empty if it answered
  * @param id of the topic of that name, empty if there is none
  * @param leaderless partitions without a leader: nobody writes there
- * @param readBefore next offset to read, by partition, when the look began
+ * @param readBefore next offset to read, by partition, when the check began
  * @param starts log start offsets of the partitions that answered
  * @param ends HW of the partitions that answered
  */

@@ -21,7 +21,9 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the view's thread, in turns. Confined to it, but for {@link #execute} and {@link #health}. */
+/**
+ * Runs the thread that owns the view of the state topic. Confined to it, but for {@link #execute} and {@link #health}.
+ */
 final class ViewThread {
     private static final Logger LOG = LoggerFactory.getLogger(ViewThread.class);
     private static final Duration POLL = Duration.ofMillis(250);
@@ -102,7 +104,7 @@ final class ViewThread {
         }
     }
 
-    /** Runs the tasks that wait, reads for a moment, and looks after the topic from time to time. */
+    /** Runs the tasks that wait, reads for a moment, and checks the topic from time to time. */
     void turn() {
         inbox.drain();
         if (vanished || health.state() == Health.State.LOST) {
@@ -223,7 +225,7 @@ final class ViewThread {
         }
     }
 
-    /** Fails what is asked and not answered; questions that still wait in the inbox find out by themselves. */
+    /** Fails pending requests; questions that still wait in the inbox find out by themselves. */
     void end(StateTopicException why) {
         inbox.drain();
         barriers.failAll(why);

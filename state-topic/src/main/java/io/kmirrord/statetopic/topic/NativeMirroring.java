@@ -6,7 +6,10 @@ import io.kmirrord.statetopic.StateTopicException.Reason;
 import java.util.Map;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 
-/** Clusters that mirror natively own the topic's name and write binary records to it (hazards.md#native-mirroring). Pure functions. */
+/**
+ * Clusters that mirror natively own the topic's name and write binary records to it (hazards.md#native-mirroring). Pure
+ * functions.
+ */
 final class NativeMirroring {
     static final String FEATURE = "mirror.version";
 

@@ -4,7 +4,7 @@ package io.kmirrord.statetopic.topic;
 import java.util.Map;
 
 /**
- * A topic as it is. Immutable.
+ * Description of an existing topic. Immutable.
  *
  * @param replicas of the partition that has the fewest
  * @param configs in force, the brokers' defaults included

@@ -31,7 +31,8 @@ final class TopicSettings {
     /**
      * Returns the replicas of a partition.
      *
-     * @param registered brokers, whether they run now or not: one that starts before the others must not settle for fewer (hazards.md#state-topic-rollback)
+     * @param registered brokers, whether they run now or not: one that starts before the others must not settle for
+     *     fewer (hazards.md#state-topic-rollback)
      */
     static int replicas(int registered) {
         return Math.max(1, Math.min(REPLICAS, registered));
@@ -42,7 +43,8 @@ final class TopicSettings {
         configs.put(CLEANUP_POLICY, TopicConfig.CLEANUP_POLICY_COMPACT);
         configs.put(SEGMENT_BYTES, Long.toString(STATE_SEGMENT_BYTES));
         configs.put(MIN_COMPACTION_LAG_MS, Long.toString(STATE_COMPACTION_LAG_MS));
-        // The active segment is never compacted: without these each reader replays the changes of months (hazards.md#state-topic-growth).
+        // The active segment is never compacted: without these each reader replays the changes of months
+        // (hazards.md#state-topic-growth).
         configs.put(TopicConfig.SEGMENT_MS_CONFIG, Long.toString(HOUR_MS));
         configs.put(TopicConfig.MAX_COMPACTION_LAG_MS_CONFIG, Long.toString(HOUR_MS));
         configs.put(TopicConfig.MIN_CLEANABLE_DIRTY_RATIO_CONFIG, "0.1");

@@ -17,6 +17,8 @@ interface Ownership {
      */
     boolean takenOver();
 
-    /** Returns the producer id of this writer, by which partitions know its transactions; -1 if nobody tells. Blocks. */
+    /**
+     * Returns the producer id of this writer, by which partitions know its transactions; -1 if it is not known. Blocks.
+     */
     long producerId();
 }

@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks by an Admin client made for the question, which is a rare one. */
+/** Queries the transaction coordinator. Queries are rare, so each one creates its own Admin client. */
 record TimeoutOwnership(StateTopicConfig config, int nodeId, int timeoutMs) implements Ownership {
     private static final Logger LOG = LoggerFactory.getLogger(TimeoutOwnership.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(4);

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One transaction an attempt.
+ * Writes each attempt in one transaction.
  *
  * <p>A producer that met an error that it cannot get over, a fence included, is replaced by one of the same name; but
  * only once it is known that no other writer took over, because the replacement would fence that one.
@@ -128,7 +128,7 @@ final class TransactionalDelivery implements Delivery {
     }
 
     /**
-     * Commits. A commit that was not answered in time may have happened: only asking again tells.
+     * Commits. A commit that was not answered in time may have happened: only a retry shows whether it did.
      *
      * @return false if that is still not known
      */

@@ -70,7 +70,7 @@ public final class DiffCodec {
         int more = before;
         for (String line : lines.toList()) {
             int with = size + sizeInJson(line);
-            // Nothing after the first that does not fit: what comes first is what needs a look.
+            // Nothing after the first that does not fit: what comes first is what needs attention.
             if (more > before || with > limit) {
                 more++;
             } else {

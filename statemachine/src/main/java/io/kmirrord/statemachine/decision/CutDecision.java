@@ -22,7 +22,8 @@ public sealed interface CutDecision {
     /**
      * Consents of the operator.
      *
-     * @param recovery the copy was good until the source changed: it is never emptied for that (hazards.md#source-data-loss)
+     * @param recovery the copy was good until the source changed: it is never emptied for that
+     *     (hazards.md#source-data-loss)
      */
     record Consent(boolean overwriteLocal, boolean confirmCut, boolean recovery) {}
 
@@ -52,7 +53,10 @@ public sealed interface CutDecision {
         return new Cut(new PlannedCut(Math.max(sourceLogStart, 0), true, log.lastEpoch(), -1));
     }
 
-    /** Decides on copying a partition in full though nothing parts, as after a pause that lost tombstones (hazards.md#missed-tombstones). */
+    /**
+     * Decides on copying a partition in full though nothing parts, as after a pause that lost tombstones
+     * (hazards.md#missed-tombstones).
+     */
     static CutDecision fullCopy(LocalLog log, long sourceLogStart, Consent consent) {
         return log.isEmpty() ? new Nothing() : decide(log, log.logStart(), sourceLogStart, consent);
     }

@@ -2,8 +2,8 @@
 package io.kmirrord.statemachine.decision;
 
 /**
- * Arithmetic of leader epochs (hazards.md#epoch-blocks). The DLE is always strictly above every mirrored epoch; a stop raises it to the
- * start of a new block, so that (epoch, offset) names one batch across both clusters.
+ * Arithmetic of leader epochs (hazards.md#epoch-blocks). The DLE is always strictly above every mirrored epoch; a stop
+ * raises it to the start of a new block, so that (epoch, offset) names one batch across both clusters.
  */
 public final class EpochBlocks {
     /** Epochs in a block: 2^20. */

@@ -2,8 +2,9 @@
 package io.kmirrord.statemachine.decision;
 
 /**
- * Kafka's OffsetsForLeaderEpoch exchange (hazards.md#diverged-log-end): from a candidate offset downwards until the epoch before it and the end
- * of that epoch agree on both sides. Every question asks for a smaller epoch than the one before, so it ends.
+ * Kafka's OffsetsForLeaderEpoch exchange (hazards.md#diverged-log-end): from a candidate offset downwards until the
+ * epoch before it and the end of that epoch agree on both sides. Every question asks for a smaller epoch than the one
+ * before, so it ends.
  */
 public final class EpochExchange {
 

@@ -85,7 +85,10 @@ public record LocalLog(
         return held ? leo : logStart;
     }
 
-    /** Returns whether a cleaner of any replica has passed an offset: a cut there would lose keys (hazards.md#cut-after-compaction). */
+    /**
+     * Returns whether a cleaner of any replica has passed an offset: a cut there would lose keys
+     * (hazards.md#cut-after-compaction).
+     */
     public boolean cleanedBeyond(long offset) {
         return compacted && replicas.stream().anyMatch(replica -> replica.cleanerCheckpoint() > offset);
     }

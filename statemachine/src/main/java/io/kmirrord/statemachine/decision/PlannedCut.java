@@ -2,8 +2,9 @@
 package io.kmirrord.statemachine.decision;
 
 /**
- * A cut that was persisted before it ran. A successor that finds it repeats it, even with nothing left to remove
- * on its own log, because a replica that was away may still hold what was cut (hazards.md#replica-that-missed-a-cut). Immutable.
+ * A cut that was persisted before it ran. A successor that finds it repeats it, even with nothing left to remove on its
+ * own log, because a replica that was away may still hold what was cut (hazards.md#replica-that-missed-a-cut).
+ * Immutable.
  *
  * @param offset first offset to remove; of a restart: offset at which the empty log starts
  * @param restart RESTART_AT instead of TRUNCATE (hazards.md#cut-without-an-epoch)
@@ -11,7 +12,10 @@ package io.kmirrord.statemachine.decision;
  * @param nextEpoch lowest epoch of what can follow
  */
 public record PlannedCut(long offset, boolean restart, int highestEpoch, int nextEpoch) {
-    /** Returns whether the barrier must count every assigned replica: Kafka's own check would not heal one (hazards.md#epoch-blocks). */
+    /**
+     * Returns whether the barrier must count every assigned replica: Kafka's own check would not heal one
+     * (hazards.md#epoch-blocks).
+     */
     public boolean needsAllReplicas() {
         return highestEpoch >= nextEpoch;
     }

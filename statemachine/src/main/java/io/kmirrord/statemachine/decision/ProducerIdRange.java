@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
- * The producer ids that a destination gives to its own clients, apart from those that come in mirrored batches (hazards.md#producer-id-collision). A
- * value; pure.
+ * The producer ids that a destination gives to its own clients, apart from those that come in mirrored batches
+ * (hazards.md#producer-id-collision). A value; pure.
  *
  * <p>A slot is 2^40 consecutive ids, about a year of all that a broker can ask of its controller. Slot 0 is where every
  * cluster begins and is nobody's. A cluster's slot is a hash of its id, fixed for ever: FNV-1a of 64 bits over its UTF-8

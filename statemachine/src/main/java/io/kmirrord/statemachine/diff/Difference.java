@@ -21,7 +21,7 @@ public record Difference(
         @Nullable String destination,
         String note,
         boolean intended) {
-    /** By subject; in it first what needs a look. */
+    /** Orders by subject, and within a subject puts unintended differences first. */
     public static final Comparator<Difference> ORDER = Comparator.comparing(Difference::subject)
             .thenComparing(Difference::intended)
             .thenComparing(Difference::name);

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The settings of a mirror, as {@link MirrorSetting} lists them: keys without class names and without secrets (hazards.md#untrusted-state-topic). Both the
- * operator's tool and the daemons read them with {@link #parse}. Immutable.
+ * The settings of a mirror, as {@link MirrorSetting} lists them: keys without class names and without secrets
+ * (hazards.md#untrusted-state-topic). Both the operator's tool and the daemons read them with {@link #parse}.
+ * Immutable.
  *
  * @param source where to read
  * @param fetchBytesPerSecond what each daemon fetches for the mirror at most; 0: no limit
@@ -80,7 +81,7 @@ public record MirrorSettings(
         return settings;
     }
 
-    /** As {@link #parse}, where nothing is to be done with settings that cannot be used, and others tell why. */
+    /** As {@link #parse}, where nothing is to be done with settings that cannot be used, and others report why. */
     public static Optional<MirrorSettings> usable(Map<String, String> values) {
         try {
             return Optional.of(parse(values));

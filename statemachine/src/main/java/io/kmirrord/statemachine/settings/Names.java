@@ -50,8 +50,8 @@ public final class Names {
     }
 
     /**
-     * Returns whether a text can be a principal, and so is no pattern but itself: a type and a name without signs of patterns
-     * but the dot; or everyone, {@code User:*}.
+     * Returns whether a text can be a principal, and so is no pattern but itself: a type and a name without pattern
+     * characters but the dot; or everyone, {@code User:*}.
      */
     public static boolean isPrincipal(String name) {
         return PRINCIPAL.matcher(name).matches();

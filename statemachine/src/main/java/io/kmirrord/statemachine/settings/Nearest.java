@@ -4,7 +4,7 @@ package io.kmirrord.statemachine.settings;
 import java.util.Collection;
 import java.util.Comparator;
 
-/** The word that somebody most likely meant. Pure. */
+/** Suggests the closest valid word for a misspelled one. Pure. */
 public final class Nearest {
     /** Somebody else may have written the word: the time that it takes grows with its length. */
     private static final int MOST = 100;

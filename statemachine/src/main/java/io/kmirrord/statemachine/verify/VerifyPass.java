@@ -10,7 +10,7 @@ import java.util.List;
  * under way or ended. Immutable.
  *
  * @param generation of the mirror topic
- * @param sinceMs wall clock of the request for it, or of its begin where nobody asked; tells passes apart
+ * @param sinceMs wall clock of the request for it, or of its begin if there was no request; identifies the pass
  * @param from first offset compared, -1 before the first
  * @param to offset up to which everything was compared, exclusive; -1 before the first
  * @param end where the pass ends, exclusive; -1 before the first

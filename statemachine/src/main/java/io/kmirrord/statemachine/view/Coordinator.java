@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.view;
 
-/** Whoever serves the requests to a mirror's coordinator. */
+/** Handles the requests to a mirror's coordinator. */
 public interface Coordinator {
     void serve(RecordKey.Request key, RecordValue.PromoteRequest request);
 

@@ -214,7 +214,7 @@ public sealed interface RecordValue {
     }
 
     /**
-     * Look for topics and partitions that are new at the source, and sync everything that goes with the data, at once. The
+     * Request to discover new topics and partitions, and to sync groups, configs and ACLs, at once. The
      * outcome's details hold by subject how much is not synced, and by {@code started} and {@code grown} the topics that are.
      */
     record SyncRequest(long expiresMs) implements CoordinatorRequest {
@@ -365,15 +365,17 @@ public sealed interface RecordValue {
     }
 
     /**
-     * Group offsets of partitions were synced in this generation: from now on they go back only where the source's do, where a
-     * cut has to be followed, or where nobody knows that the place is the group's own. Written when it changes.
+     * Group offsets of partitions were synced in this generation: from now on they go back only where the source's do,
+     * where a cut has to be followed, or where nobody knows that the offset is the group's own. Written when it
+     * changes.
      *
      * @param revision counts, from 1; of earlier releases, which had only the first two lists, the sum of their sizes
      * @param partitions that had a first round; only grows
-     * @param cutsFollowed ids of salvages whose cut groups were clamped to (hazards.md#stale-group-offsets), all but those of {@code cutsOwed}; only grows
+     * @param cutsFollowed ids of salvages whose cut groups were clamped to (hazards.md#stale-group-offsets), all but
+     *     those of {@code cutsOwed}; only grows
      * @param cutsOwed who could not be clamped yet, in order: had members, was refused or could not be read
-     * @param ownPlaces groups that have a place of their own here, in order: had members, or were further than the source's,
-     *     which had not gone back. A list as long as {@link #MOST_OWN_PLACES} stands for all groups
+     * @param ownPlaces groups that have offsets of their own here, in order: had members, or were further than the
+     *     source's, which had not gone back. A list as long as {@link #MOST_OWN_PLACES} stands for all groups
      */
     record GroupSync(
             long revision,

@@ -71,7 +71,9 @@ final class EpochExchangeTest {
         assertThat(EpochExchange.begin(log(7, 7), 100)).isEqualTo(new EpochExchange.Agreed(7));
     }
 
-    /** Two histories with a common prefix, then other epochs; block epochs make them differ (hazards.md#epoch-blocks). */
+    /**
+     * Two histories with a common prefix, then other epochs; block epochs make them differ (hazards.md#epoch-blocks).
+     */
     @Test
     void theAgreedOffsetIsAlwaysTheEndOfTheCommonPrefix() {
         for (int seed = 0; seed < 5_000; seed++) {

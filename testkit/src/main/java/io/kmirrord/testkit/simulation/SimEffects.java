@@ -171,7 +171,8 @@ final class SimEffects {
 
     private static void persist(SimCluster cluster, Recorded recorded) {
         if (recorded.state() == StateName.PAUSED || recorded.state() == StateName.STOPPED) {
-            // What is reported as untouched must not be touched by a commit decided before (hazards.md#stale-group-offsets).
+            // What is reported as untouched must not be touched by a commit decided before
+            // (hazards.md#stale-group-offsets).
             cluster.group.initProducerId();
         }
         RecordKey key = new RecordKey.MirrorPartitionState(

@@ -32,8 +32,8 @@ final class StockLog {
 
     /**
      * Cuts. At or below the log start, or where no epoch is left, the broker silently empties the log and its cache:
-     * the fetches of followers then fail before the leader notes them, and the barrier never passes (hazards.md#cut-without-an-epoch).
-     * Returns what was removed.
+     * the fetches of followers then fail before the leader notes them, and the barrier never passes
+     * (hazards.md#cut-without-an-epoch). Returns what was removed.
      */
     static List<Batch> truncate(SimLog log, long offset) {
         Violation.unless(keepsAnEpoch(log, offset), "I10", () -> "cut at " + offset + " empties the cache of " + log);

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Heartbeats of all daemons by the time at which they arrived here, on this host's monotonic clock: clocks of other hosts may be
- * wrong. Only a count that changed while it was watched counts; the one that lies in the topic already may be of a daemon that
- * died long ago.
+ * Tracks the heartbeats of all daemons. It uses their receive times on this host's monotonic clock, because other
+ * hosts' clocks may be wrong. Only a count that changed while it was watched counts; the one that lies in the topic
+ * already may be of a daemon that died long ago.
  *
  * <p>A daemon whose heartbeats are late may be alive and unable to write them: they lie in one partition of the state topic, whose
  * leader may be down or slow. So this daemon writes to that partition itself ({@link HeartbeatProbes}). The other one is dead when
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to one thread; time is an argument.
  */
 public final class HeartbeatMonitor {
-    /** Three beats missed. */
+    /** Three heartbeats missed. */
     static final long FRESH_MS = 15_000;
 
     private static final int ENOUGH_PROBES = 3;
-    /** One beat missed. */
+    /** One heartbeat missed. */
     private static final long LATE_MS = 6_000;
     /** Nodes are watched for this time after the last question about them. */
     private static final long WATCHED_MS = 30_000;

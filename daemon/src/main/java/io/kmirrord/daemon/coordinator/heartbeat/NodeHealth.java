@@ -15,7 +15,7 @@ public record NodeHealth(Kind kind, long silentMs) {
         NOT_LINKED,
         /** No heartbeat for too long, or never one. */
         SILENT,
-        /** Not watched for long enough to tell. */
+        /** Not watched for long enough to decide. */
         UNKNOWN
     }
 

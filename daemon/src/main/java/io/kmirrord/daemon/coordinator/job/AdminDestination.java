@@ -39,8 +39,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 
 /**
- * The destination by Kafka's Admin client and the drain, which belong to the caller. Thread-safe; futures complete on a thread of
- * theirs.
+ * Implements {@link DestinationAccess} with an Admin client and a producer id drain, which the caller owns.
+ * Thread-safe; futures complete on a thread of theirs.
  */
 public record AdminDestination(Admin admin, ProducerIdDrain drain) implements DestinationAccess {
     /** A partition without a leader is not waited for any longer. */
@@ -166,7 +166,7 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain) implements De
 
     @Override
     public CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas) {
-        // A new order would take the place of a reassignment that an operator has under way.
+        // A new order would replace a reassignment that an operator has under way.
         return Answers.future(
                         admin.listPartitionReassignments(replicas.keySet()).reassignments())
                 .thenCompose(underWay -> {

@@ -58,8 +58,8 @@ public record CoordinatorParts(
     /**
      * Intervals.
      *
-     * @param discovery between two looks at the source's topics
-     * @param watch between two looks at the partitions' actors
+     * @param discovery between two checks of the source's topics
+     * @param watch between two checks of the partitions' actors
      */
     public record Timing(Duration discovery, Duration watch) {
         public static final Timing DEFAULT = new Timing(Duration.ofSeconds(30), Duration.ofSeconds(5));

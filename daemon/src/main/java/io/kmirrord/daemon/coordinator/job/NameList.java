@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.job;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** Names in a message or a record, which must not grow with the cluster. Pure. */
+/** Formats lists of names with a bounded length, for messages and records. Pure. */
 public final class NameList {
     public static final int MOST = 500;
 

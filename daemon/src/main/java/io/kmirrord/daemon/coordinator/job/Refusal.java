@@ -8,7 +8,7 @@ package io.kmirrord.daemon.coordinator.job;
  */
 public record Refusal(Code code, String text) {
 
-    /** Whether it may be over soon, so that it is worth looking again before the next interval. */
+    /** Whether it may be over soon, so that it is worth checking again before the next interval. */
     public boolean passes() {
         return switch (code) {
             case NODES_UNKNOWN,

@@ -17,7 +17,7 @@ public interface SourceAccess {
     /** Asks a mirror's source for every topic that its principal may describe. */
     CompletableFuture<SourceListing> allTopics(String mirror);
 
-    /** A mirror's source, to be asked for what surrounds its records. */
+    /** Returns the Admin client of a mirror's source cluster. */
     CompletableFuture<SourceAdmin> admin(String mirror);
 
     /** Asks by which mirrors a mirror's source has topics, by topic; those that it has of its own are left out. */

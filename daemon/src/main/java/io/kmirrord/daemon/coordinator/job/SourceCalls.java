@@ -61,7 +61,10 @@ public final class SourceCalls {
         silence = old || nowNs - sentNs < LONG.toNanos() ? null : new Silence(problem, nowNs);
     }
 
-    /** An operator requests something, and may have mended the source before: the next question is asked, whatever was answered to others. */
+    /**
+     * Forgets the last failure. An operator may have repaired the source before this request, so the next call goes to
+     * the source.
+     */
     public synchronized void requested() {
         requestedNs = System.nanoTime();
         silence = null;
@@ -90,9 +93,10 @@ public final class SourceCalls {
     }
 
     /**
-     * Returns its admin side, if it is the cluster that the mirror was made for: a bootstrap address that leads elsewhere, to topics
-     * of the same names, must not change configs or offsets here (hazards.md#wrong-source-cluster). Another is forgotten, so that the next question finds the
-     * right one where the address was mended.
+     * Returns its admin side, if it is the cluster that the mirror was made for: a bootstrap address that leads
+     * elsewhere, to topics of the same names, must not change configs or offsets here
+     * (hazards.md#wrong-source-cluster). Another is forgotten, so that the next question finds the right one where the
+     * address was mended.
      *
      * @throws NoAnswerException that names both clusters, where it is another
      */

@@ -38,13 +38,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a request to compare a mirror's source with what is here: asks the source for its topics, then both sides for each
- * subject at the same time, and tells what came of it before the request expires. Changes nothing. Blocks.
+ * Serves {@code mirrorctl diff}. It lists the source's topics, reads each subject from both clusters in parallel, and
+ * writes the outcome before the request expires. Changes nothing. Blocks.
  */
 public record DiffJob(
         MirrorCalls calls, GroupSync groups, AclSync acls, RecordKey.Request key, RecordValue.DiffRequest request) {
     private static final Logger LOG = LoggerFactory.getLogger(DiffJob.class);
-    /** Left of the request's time, to tell what came of it. */
+    /** Time reserved for writing the outcome before the request expires. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
     /** Of one reading. */
     private static final Duration AT_MOST = Duration.ofSeconds(20);

@@ -22,7 +22,7 @@ final class DiffOutcome {
     }
 
     /**
-     * The source cannot be asked at all.
+     * Returns the outcome for a source that does not answer.
      *
      * @param waited for its answer
      */

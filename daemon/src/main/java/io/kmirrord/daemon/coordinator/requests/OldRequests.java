@@ -50,7 +50,7 @@ public final class OldRequests {
     /**
      * Returns tombstones of requests that expired long ago and of outcomes without a request.
      *
-     * @param mirrors those to look at
+     * @param mirrors those to check
      * @param nowMs wall clock
      */
     public List<StateRecord> tombstones(Predicate<String> mirrors, long nowNs, long nowMs) {

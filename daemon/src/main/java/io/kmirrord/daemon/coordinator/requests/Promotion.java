@@ -35,15 +35,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the destination has all that the source has: twice in a row, some time apart, the source tells the same ends,
- * and the destination's high watermarks are there; then group offsets are synced once more. Recorded progress would not do,
- * as it is written when it changes: without lag it may be old. Changes nothing but group offsets; what stops the topics is
- * the operator's desired state, after the outcome. Confined to one thread; blocks for one look at a time.
+ * Waits until the destination has caught up with the source. The source must report the same end offsets in two checks
+ * in a row, and the destination's high watermarks must have reached them. Then group offsets are synced once more.
+ * Recorded progress would not do, as it is written when it changes: without lag it may be old. Changes nothing but
+ * group offsets; what stops the topics is the operator's desired state, after the outcome. Confined to one thread;
+ * blocks for one check at a time.
  */
 public final class Promotion {
     /** Between two questions for the source's ends. */
     private static final Duration CHECK_AGAIN = Duration.ofSeconds(1);
-    /** Left of the request's time, to tell what came of it. */
+    /** Time reserved for writing the outcome before the request expires. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
     /** A producer that wrote within it, by the source's clock, is named. */
     private static final Duration LATELY = Duration.ofMinutes(1);
@@ -63,7 +64,7 @@ public final class Promotion {
         this.request = request;
     }
 
-    /** Looks once; returns the time until the next look, null once the request is answered. */
+    /** Checks once; returns the time until the next check, null once the request is answered. */
     @Nullable
     public Duration run() {
         RecordValue.Outcome outcome = calls.nowMs() + CHECK_AGAIN.plus(MARGIN).toMillis() >= request.expiresMs()

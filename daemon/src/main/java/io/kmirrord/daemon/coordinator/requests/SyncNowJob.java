@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
 /**
- * Answers a request to sync at once: a look for what is new at the source, then one round of each sync, so that new topics are
- * part of them as soon as they are there. Each of both has its own thread; blocks.
+ * Serves {@code mirrorctl sync}. It runs topic discovery first and then one round of each sync, so that the rounds
+ * include new topics. Each of both has its own thread; blocks.
  */
 public final class SyncNowJob {
     private final MirrorCalls calls;

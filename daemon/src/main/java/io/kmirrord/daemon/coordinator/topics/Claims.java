@@ -20,12 +20,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Claims topics for a mirror before they are created, so that of two mirrors that find the same topic at the same moment at
- * most one gets it. Their records lie in different partitions of the state topic, so nothing orders them: each writes its
- * desired state, then reads all of the state topic to its end, and asks for creation only where no other mirror claims the topic. Of two
- * claims the one that is written later is read beside the other by its own mirror, which withdraws it. Where both are, both
- * do, and look again after waits of different lengths. A claim counts as won for good once its configs are recorded, before the
- * topic is created; a successor creates what is missing then. Confined to one thread; blocks.
+ * Claims topics for a mirror before they are created, so that of two mirrors that find the same topic at the same
+ * moment at most one gets it. Their records lie in different partitions of the state topic, so nothing orders them:
+ * each writes its desired state, then reads all of the state topic to its end, and asks for creation only where no
+ * other mirror claims the topic. Of two claims the one that is written later is read beside the other by its own
+ * mirror, which withdraws it. Where both are, both do, and check again after waits of different lengths. A claim counts
+ * as won for good once its configs are recorded, before the topic is created; a successor creates what is missing then.
+ * Confined to one thread; blocks.
  */
 public final class Claims {
     private final MirrorCalls calls;

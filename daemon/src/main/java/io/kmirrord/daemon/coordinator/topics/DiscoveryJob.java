@@ -28,8 +28,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Looks for what came and went at the source and what went at the destination, and reports what it leaves alone. Confined to
- * one thread; blocks. One instance per lease.
+ * Discovers topics that were created or deleted at the source, or deleted at the destination. Reports the topics that
+ * it skips. Confined to one thread; blocks. One instance per lease.
  */
 public final class DiscoveryJob {
     /** What could not be done is tried again after that, then after waits that double up to the interval. */
@@ -70,18 +70,18 @@ public final class DiscoveryJob {
         return new Backoff(interval.compareTo(SOONEST) < 0 ? interval : SOONEST, interval);
     }
 
-    /** Looks; returns the time until the next look, which is soon while something is left that may be possible soon. */
+    /** Runs one discovery; returns the time until the next one. That time is short while a retry may succeed soon. */
     public Duration run() {
         discover();
         return next();
     }
 
-    /** Returns how long after the last look the next one begins. */
+    /** Returns how long after the last discovery the next one begins. */
     public Duration next() {
         return incomplete == 0 ? interval : backoff.delay(incomplete, ThreadLocalRandom.current());
     }
 
-    /** Looks, and carries out what it finds. */
+    /** Reads both clusters, plans, and applies the plan. */
     public Found discover() {
         notes.begin();
         MirrorFacts facts = calls.facts()

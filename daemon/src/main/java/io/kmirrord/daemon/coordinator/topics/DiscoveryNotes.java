@@ -26,7 +26,7 @@ final class DiscoveryNotes {
         this.mirror = mirror;
     }
 
-    /** Forgets what the last look found. */
+    /** Forgets what the last discovery found. */
     void begin() {
         topics.clear();
         whole.clear();

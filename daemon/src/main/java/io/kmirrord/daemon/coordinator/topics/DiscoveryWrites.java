@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out what a look decided: stops first, as they need the fewest to live. For one look; blocks. */
+/**
+ * Applies a discovery plan. Stops come first, because they need the fewest running nodes. For one discovery; blocks.
+ */
 record DiscoveryWrites(
         MirrorCalls calls,
         Claims claims,

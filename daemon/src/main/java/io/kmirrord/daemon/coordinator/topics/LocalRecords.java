@@ -64,8 +64,8 @@ record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails) {
     }
 
     /**
-     * Returns the first offset that the source does not have, as far as both state topics tell: where the source stopped to mirror
-     * from here, if that was after the last stop here; else where that stop left off; else 0.
+     * Returns the first offset that the source does not have, as far as both state topics show: where the source
+     * stopped to mirror from here, if that was after the last stop here; else where that stop left off; else 0.
      */
     static long from(@Nullable Recorded stopped, @Nullable SourcePosition source) {
         long opened = stopped == null || stopped.state() != StateName.STOPPED ? 0 : openedAt(stopped);

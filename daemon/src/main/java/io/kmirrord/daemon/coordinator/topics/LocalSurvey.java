@@ -109,7 +109,7 @@ final class LocalSurvey {
         }
     }
 
-    /** The source is asked only of partitions that something was written to: it may have mirrored that from here. */
+    /** The source is queried only for partitions with local writes: it may have mirrored them from here. */
     private LocalRecords survey(Known known) {
         Map<TopicPartition, CompletableFuture<SourcePosition>> requested = new HashMap<>();
         Map<TopicPartition, Integer> led = new TreeMap<>(PartitionMaps.BY_NAME);

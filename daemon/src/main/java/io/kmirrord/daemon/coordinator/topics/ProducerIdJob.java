@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that no id that the destination gives to its own producers from now on comes in a mirrored batch too (hazards.md#producer-id-collision):
- * reserves a range at the controller, then proves on every broker that the ids from before are used up. Done before each
- * start, as nothing tells whether a broker kept ids from before but asking it. Blocks.
+ * Keeps the destination's new producer ids apart from those in mirrored batches (hazards.md#producer-id-collision). It
+ * reserves a range at the controller, then checks that every broker has used up its older ids. Runs before each start,
+ * because only a request shows whether a broker still holds older ids. Blocks.
  *
  * @param nodes of the destination
  * @param expiresMs of the start request
@@ -33,7 +33,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
     private static final Duration ANSWER = Duration.ofSeconds(15);
     /** For some thousand answers of each broker, on a busy cluster. */
     private static final Duration DRAIN = Duration.ofSeconds(30);
-    /** Left of the start request's time, to tell what came of it. */
+    /** Time reserved for writing the outcome before the start request expires. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
 
     /**

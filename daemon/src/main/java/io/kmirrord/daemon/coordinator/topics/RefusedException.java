@@ -5,7 +5,7 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 
 import java.util.Map;
 
-/** A job goes no further, for a reason that operators are told. */
+/** Ends a job with a reason that is reported to the operator. */
 final class RefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -57,7 +57,7 @@ record SourceConfigs(Map<String, Map<String, String>> configs, Map<String, Strin
     }
 
     /**
-     * Any topic tells which keys this cluster knows; a topic with another would not be created at all.
+     * Any topic shows which keys this cluster knows; a topic with another would not be created at all.
      *
      * @return null if it is unknown: then the creation reports what is wrong
      */

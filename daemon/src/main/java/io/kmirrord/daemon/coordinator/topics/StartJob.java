@@ -60,7 +60,7 @@ public final class StartJob {
     private final Runnable discovery;
     private final Set<RecordKey.Request> answered = new HashSet<>();
 
-    /** @param discovery looks for new topics soon */
+    /** @param discovery schedules topic discovery */
     public StartJob(MirrorCalls calls, Claims claims, Runnable discovery) {
         this.calls = calls;
         this.claims = claims;
@@ -91,7 +91,7 @@ public final class StartJob {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Serves one request; returns when to look for the next one, null if there is none. */
+    /** Serves one request; returns when to check for the next one, null if there is none. */
     @Nullable
     public Duration run() {
         MirrorFacts facts = calls.facts().orElse(null);

@@ -111,7 +111,8 @@ final class TopicWrites {
                 topic.name(),
                 topic.partitions().size(),
                 settings.replicationFactor(),
-                // Strictly above every mirrored epoch from the first batch on (hazards.md#missing-agent), with headroom.
+                // Strictly above every mirrored epoch from the first batch on (hazards.md#missing-agent), with
+                // headroom.
                 topic.highestEpoch() + EpochBlocks.RAISE_BY,
                 settings.configs().wanted(sourceConfigs),
                 new Fence(mirror, generation, Phase.PREPARING, -1, new TreeMap<>()));

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Distinguishes lasting conditions from passing ones. Confined to one thread; time is an argument. */
+/** Reports a problem only after its grace period. Confined to one thread; time is an argument. */
 final class GracePeriods {
     private static final long NANOS_PER_MS = 1_000_000;
 

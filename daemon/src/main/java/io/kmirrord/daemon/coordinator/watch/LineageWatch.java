@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes down by which mirrors the source has the topics of a mirror, for clusters that mirror from here. Where it finds this
- * cluster among them, a ring has closed that no start could see, because two of its starts were at the same time: what is
- * written then makes the partitions FAIL at every daemon. Confined to one thread; blocks.
+ * Records the chain of mirrors through which the source got its topics, for clusters that mirror from here. Where it
+ * finds this cluster among them, a ring has closed that no start could see, because two of its starts were at the same
+ * time: what is written then makes the partitions FAIL at every daemon. Confined to one thread; blocks.
  */
 public record LineageWatch(MirrorCalls calls) {
     private static final Logger LOG = LoggerFactory.getLogger(LineageWatch.class);
@@ -39,7 +39,10 @@ public record LineageWatch(MirrorCalls calls) {
         }
     }
 
-    /** Looks once; returns the time until the next look. What was written stays if the source cannot be asked: it may still mirror. */
+    /**
+     * Checks once; returns the time until the next check. What was written stays if the source does not answer: it may
+     * still mirror.
+     */
     public Duration run() {
         Facts facts = calls.state().readOwn(view -> Facts.read(view, calls.mirror()));
         Map<String, List<Hop>> upstream =

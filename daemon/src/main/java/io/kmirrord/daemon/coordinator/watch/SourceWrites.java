@@ -35,7 +35,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
     public static final String SUBJECT = "writes";
     /** Records this much younger than the stop count: clocks differ. */
     private static final Duration MARGIN = Duration.ofMinutes(1);
-    /** The source is not asked for ever. */
+    /** The source is not checked for ever. */
     private static final Duration WATCHED = Duration.ofDays(30);
 
     /**

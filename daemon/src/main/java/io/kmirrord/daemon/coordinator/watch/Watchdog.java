@@ -63,12 +63,12 @@ public final class Watchdog {
         return expected;
     }
 
-    /** Returns the time until the next look: longer where there are thousands of partitions. */
+    /** Returns the time until the next check: longer where there are thousands of partitions. */
     public Duration pause() {
         return share.pause(parts.timing().watch());
     }
 
-    /** Looks once, unless the look before is still under way; {@code then} runs when it is done. */
+    /** Checks once, unless the previous check is still running; {@code then} runs when it is done. */
     public void check(Set<String> mirrors, Runnable then) {
         if (checking) {
             return;

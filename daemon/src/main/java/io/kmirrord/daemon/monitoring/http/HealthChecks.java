@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Decides what is wrong with a daemon. Thread-safe. */
+/** Liveness and readiness checks. Thread-safe. */
 public final class HealthChecks {
     private static final Duration STALE = Duration.ofSeconds(30);
 
@@ -74,7 +74,7 @@ public final class HealthChecks {
         try {
             all.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            // Which of them did not complete is what the caller looks at.
+            // The caller checks which of them did not complete.
             return;
         } catch (ExecutionException e) {
             throw new IllegalStateException("a probe of a queue never fails", e);

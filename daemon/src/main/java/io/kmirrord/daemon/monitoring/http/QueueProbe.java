@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether an event queue moves. A queue that does not is never given a second event. Thread-safe.
+ * Checks that an event queue still runs its events. A queue that does not is never given a second event. Thread-safe.
  */
 public final class QueueProbe {
     private final String name;

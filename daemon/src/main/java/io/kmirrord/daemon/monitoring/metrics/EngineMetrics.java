@@ -4,7 +4,10 @@ package io.kmirrord.daemon.monitoring.metrics;
 import io.kmirrord.daemon.replication.CopyMeter;
 import io.kmirrord.statemachine.decision.FailureCode;
 
-/** Takes what happens in the engine. Thread-safe; no method blocks, and none throws for values in their ranges. */
+/**
+ * Receives the engine's events for counters and timers. Thread-safe; no method blocks, and none throws for values in
+ * their ranges.
+ */
 public interface EngineMetrics extends CopyMeter {
 
     /** The source's log start overtook a partition's copy by this many offsets, 1 or more. */

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at all partitions every few seconds: writes their progress where it changed, says which stand still although the
+ * Checks all partitions every few seconds: writes their progress where it changed, says which stand still although the
  * source is ahead, and logs a summary. Confined to its queue.
  */
 public final class Reporter {

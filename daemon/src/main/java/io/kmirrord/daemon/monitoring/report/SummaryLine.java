@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 
-/** The line that says how a daemon fares. Pure. */
+/** Formats the periodic status line of the daemon's log. Pure. */
 final class SummaryLine {
     private static final double BYTES_PER_MB = 1_000_000;
 

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A cluster asked for what it has set for its clients. Thread-safe; does not block. Fails as a whole, with Kafka's own error
- * where the principal may not ask, or the cluster's release does not know the question.
+ * Reads the client quotas and SCRAM users of a cluster. Thread-safe; does not block. Fails as a whole, with Kafka's own
+ * error where the principal may not ask, or the cluster's release does not know the question.
  */
 public interface ClusterAccounts {
 

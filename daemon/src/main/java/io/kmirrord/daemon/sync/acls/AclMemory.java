@@ -9,7 +9,7 @@ import org.apache.kafka.common.acl.AclBinding;
 /**
  * ACLs that mirrors added at the destination. Immutable.
  *
- * @param own of the mirror that is asked about
+ * @param own of this mirror
  * @param before of mirrors whose names sort before its name
  * @param after of mirrors whose names sort after it
  */

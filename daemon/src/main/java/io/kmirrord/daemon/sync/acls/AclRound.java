@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * Input and decision of a round. Immutable; pure.
  *
- * @param plan an empty one where a side does not tell its ACLs, or nothing is to be synced
+ * @param plan an empty one where a side does not list its ACLs, or nothing is to be synced
  * @param skipped what is not synced, in order
  * @param sides what it was decided of
  */

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
  * ACLs of both sides. Immutable.
  *
  * @param compared null where nothing was compared
- * @param source why the source did not tell its ACLs, null if it did or was not asked
+ * @param source why the source did not list its ACLs, null if it did or they were not requested
  * @param here the same of the destination
  */
 public record AclSides(
         @Nullable AclSituation compared,
         @Nullable AclRefusal source,
         @Nullable AclRefusal here) {
-    /** Nothing was asked. */
+    /** Nothing was requested. */
     static final AclSides NONE = new AclSides(null, null, null);
 }

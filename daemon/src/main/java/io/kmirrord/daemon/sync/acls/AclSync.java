@@ -37,7 +37,10 @@ public final class AclSync {
         return rounds;
     }
 
-    /** Decides what a sync of the declared scope would do, without any effect; see {@link AclReader#reader}. Thread-safe. */
+    /**
+     * Decides what a sync of the declared scope would do, without any effect; see {@link AclReader#reader}.
+     * Thread-safe.
+     */
     public AclRound read() {
         return reader.read();
     }

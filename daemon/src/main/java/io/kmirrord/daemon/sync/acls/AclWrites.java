@@ -81,7 +81,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
     }
 
     private void change(AclPlan plan, AclMemory memory, Done done) {
-        // One that another mirror took on since the look is for both of them to remove.
+        // One that another mirror took on since the read is for both of them to remove.
         Function<AclPermissionType, List<AclBinding>> removed = type ->
                 plan.removed(type).stream().filter(acl -> !memory.isOthers(acl)).toList();
         add(plan.added(AclPermissionType.DENY), done);

@@ -15,7 +15,7 @@ public interface ClusterAcls {
     /** Asks for the users that have a SCRAM credential. */
     CompletableFuture<UserAnswer> users();
 
-    /** Asks whether ACLs may be changed; true where the cluster does not tell. */
+    /** Asks whether ACLs may be changed; true where the cluster does not report it. */
     CompletableFuture<Boolean> mayAlter();
 
     /**

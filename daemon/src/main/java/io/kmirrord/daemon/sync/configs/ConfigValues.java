@@ -31,7 +31,7 @@ public final class ConfigValues {
 
     private ConfigValues() {}
 
-    /** Returns whether two are the same: a cluster tells a value in its own spelling, not as it was given. */
+    /** Returns whether two are the same: a cluster reports a value in its own spelling, not as it was given. */
     public static boolean same(@Nullable String one, @Nullable String two) {
         return Objects.equals(one, two)
                 || (one != null && two != null && spelled(one).equals(spelled(two)));
@@ -57,9 +57,10 @@ public final class ConfigValues {
     }
 
     /**
-     * Returns whether a log may keep less under the second value than under the first: a shorter or smaller retention, where
-     * -1 is without end, a cleanup that begins to delete or to compact, or, where a log is compacted, a shorter time before
-     * records are compacted or signs of deletion go. What only hastens what may be done already is none of it.
+     * Returns whether a log may keep less under the second value than under the first: a shorter or smaller retention,
+     * where -1 is without end, a cleanup that begins to delete or to compact, or, where a log is compacted, a shorter
+     * time before records are compacted or tombstones are removed. What only hastens what may be done already is none
+     * of it.
      *
      * @param before in effect, null if it is not known
      * @param after in effect, null if it is not known
@@ -77,8 +78,8 @@ public final class ConfigValues {
     }
 
     /**
-     * Returns whether the second of two clusters keeps less of a log than the first, or takes less of its producers. A value that
-     * a cluster does not tell is none that can be compared.
+     * Returns whether the second of two clusters keeps less of a log than the first, or takes less of its producers. A
+     * value that a cluster does not report cannot be compared.
      *
      * @param policy of the log's cleanup in the second, null if it is not known
      */

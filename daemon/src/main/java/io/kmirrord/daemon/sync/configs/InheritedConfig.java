@@ -9,9 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A config that is set on topics neither there nor here, and by whose defaults this cluster keeps less of their records than
- * the source does, or takes less from their producers. Defaults of the source's brokers are not copied, so they have to be reported.
- * Immutable.
+ * A topic config that both clusters leave to broker defaults, where the default here retains or accepts less than the
+ * source's. Defaults of the source's brokers are not copied, so they have to be reported. Immutable.
  *
  * @param there what holds at the source
  * @param here what holds at the destination

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Configs of a topic in one cluster. Immutable.
  *
  * @param own set on the topic itself
- * @param inherited what holds where nothing is set on the topic, of every key that the cluster knows; empty for a value that
- *     it does not tell
+ * @param inherited what holds where nothing is set on the topic, of every key that the cluster knows; empty for a value
+ *     that it does not report
  */
 public record TopicConfigs(Map<String, String> own, Map<String, String> inherited) {
     public TopicConfigs {

@@ -33,7 +33,7 @@ public record GroupReading(GroupList list, GroupOffsets offsets) {
         return new GroupReading(list, await(() -> cluster.offsets(scope.of(list))));
     }
 
-    /** Compares both sides; a group that one of them could not tell of is not compared. */
+    /** Compares both sides; a group that one of them could not describe is not compared. */
     public static Part compare(
             GroupReading source,
             GroupReading here,

@@ -28,7 +28,8 @@ public record Reading<T>(@Nullable T value, @Nullable Throwable problem) {
     private static final String THREAD = "kmirrord-diff";
 
     /**
-     * Asks on a thread of its own, and waits for a time at most; never fails. What is asked goes on by itself after that.
+     * Asks on a thread of its own, and waits for a time at most; never fails. A request in flight is not cancelled
+     * after that.
      *
      * @param question may block
      */

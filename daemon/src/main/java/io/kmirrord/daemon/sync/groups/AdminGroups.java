@@ -46,8 +46,9 @@ public final class AdminGroups implements ClusterGroups {
     private final GroupType type;
     private final Supplier<CompletableFuture<Admin>> admin;
     /**
-     * Whether groups are requested together. Brokers before 3.0 answer one at a time, and Kafka's client then asks for one after
-     * the other with a back-off in between, which for many groups never ends in its time. Brokers that tell types are new enough.
+     * Whether groups are requested together. Brokers before 3.0 answer one at a time, and Kafka's client then asks for
+     * one after the other with a back-off in between, which for many groups never ends in its time. Brokers that report
+     * types are new enough.
      */
     private volatile boolean together = true;
 
@@ -81,8 +82,8 @@ public final class AdminGroups implements ClusterGroups {
     }
 
     /**
-     * What a listed group is to those who ask for a type. Sources before 2.6 tell no state and no type: they have neither other
-     * kinds, nor is their state requested. A state that is new to us is one with members.
+     * What a listed group is to those who ask for a type. Sources before 2.6 report no state and no type: they have
+     * neither other kinds, nor is their state requested. A state that is new to us is one with members.
      */
     static GroupList.Kind kind(GroupType type, GroupListing group) {
         boolean share = group.type()

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 
-/** A cluster asked for its consumer groups and for where its logs begin and end. Thread-safe; does not block. */
+/** Reads the consumer groups of a cluster, and the start and end offsets of its logs. Thread-safe; does not block. */
 public interface ClusterGroups {
 
     /** Asks every coordinator for the groups that our principal may describe. */
@@ -27,7 +27,10 @@ public interface ClusterGroups {
     /** Asks leaders where logs begin and end; one that does not answer in some seconds failed. */
     CompletableFuture<LogRanges> logs(Set<TopicPartition> partitions);
 
-    /** Asks how long offsets of a group without members last after their commit; as by default where it may not be asked. */
+    /**
+     * Asks how long offsets of a group without members last after their commit; returns Kafka's default if access is
+     * denied.
+     */
     CompletableFuture<Duration> retention();
 
     /** The same as {@link #logs}, without those that failed. */

@@ -10,7 +10,7 @@ package io.kmirrord.daemon.sync.groups;
 public record CommitRefusal(boolean hasMembers, String text) {
     public static final CommitRefusal MEMBERS = new CommitRefusal(true, "it has members at the destination by now");
 
-    /** It was refused for another reason, and its place is nobody's. */
+    /** The commit was refused for another reason than active members. */
     public static CommitRefusal because(String text) {
         return new CommitRefusal(false, text);
     }

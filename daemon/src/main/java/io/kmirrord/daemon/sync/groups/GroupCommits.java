@@ -7,8 +7,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Commits group offsets under the transactional id of a mirror, which has one holder at a time: who begins fences whoever
- * began before, and a commit of that one that is still under way is refused (hazards.md#stale-group-offsets). Thread-safe; does not block.
+ * Commits group offsets under the transactional id of a mirror, which has one holder at a time: who begins fences
+ * whoever began before, and a commit of that one that is still under way is refused (hazards.md#stale-group-offsets).
+ * Thread-safe; does not block.
  */
 public interface GroupCommits extends AutoCloseable {
 

@@ -98,13 +98,13 @@ record GroupFacts(
         return recorded(partition.topic()).partitions().contains(partition.partition());
     }
 
-    /** Whether a group is recorded to have a place of its own in a topic here. */
+    /** Whether a group is recorded to have offsets of its own in a topic here. */
     boolean ownPlace(String group, String topic) {
         List<String> own = recorded(topic).ownPlaces();
         return own.size() >= RecordValue.GroupSync.MOST_OWN_PLACES || own.contains(group);
     }
 
-    /** Groups that a record names: only what they have here tells whether they are to stay in it. */
+    /** Groups that a record names: only what they have here shows whether they are to stay in it. */
     Set<String> named() {
         Set<String> named = new HashSet<>();
         owed.keySet().forEach(pair -> named.add(pair.group()));

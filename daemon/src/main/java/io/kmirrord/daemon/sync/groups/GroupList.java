@@ -8,7 +8,7 @@ import java.util.Map;
  * The groups of a cluster. Immutable.
  *
  * @param groups by id
- * @param problems why some coordinators did not tell theirs; empty: this is all
+ * @param problems why some coordinators did not list theirs; empty: this is all
  */
 public record GroupList(Map<String, Kind> groups, List<String> problems) {
     public GroupList {

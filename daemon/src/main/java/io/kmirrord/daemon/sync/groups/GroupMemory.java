@@ -42,9 +42,9 @@ final class GroupMemory {
      * Returns the source's offset that a group's is measured by: it may go back where the source's is below that, and always
      * where it is -1.
      *
-     * <p>-1 at first sight in a life of the log; and later where this holder cannot tell whether the source went back before
-     * its time, unless the group is recorded to have a place of its own here: records that are read again are the lesser evil,
-     * but not for a group that is used here.
+     * <p>-1 at first sight in a life of the log; and later where this holder cannot tell whether the source went back
+     * before its time, unless the group is recorded to have offsets of its own here: records that are read again are
+     * the lesser evil, but not for a group that is used here.
      */
     long last(GroupFacts facts, Pair pair, CommittedOffset theirs, @Nullable CommittedOffset ours) {
         if (!facts.begun(pair.partition())) {

@@ -33,9 +33,9 @@ record GroupRound(
         GroupOffsets present) {
 
     /**
-     * Groups of the source whose offsets are requested: those that it lists, and those that were synced before and are not
-     * listed any more. A group that our principal may no longer describe is not listed, like one that was deleted: only the
-     * question tells one from the other.
+     * Groups of the source whose offsets are requested: those that it lists, and those that were synced before and are
+     * not listed any more. A group that our principal may no longer describe is not listed, like one that was deleted:
+     * only a request for the group distinguishes the two.
      *
      * @param before groups that were synced
      */
@@ -219,7 +219,7 @@ record GroupRound(
                 ours != null && cut >= 0 && cut < ours.offset() ? cut : -1);
     }
 
-    /** Returns whether the source has an offset of a group in a partition, or could not be asked for it. */
+    /** Returns whether the source has an offset of a group in a partition, or did not answer for it. */
     boolean mayBeAtSource(Pair pair) {
         return committed.failed().containsKey(pair.group())
                 || !source.problems().isEmpty()

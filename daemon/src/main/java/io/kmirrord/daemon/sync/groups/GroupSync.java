@@ -115,7 +115,7 @@ public final class GroupSync implements AutoCloseable {
         GroupRound seen = null;
         replaced = Set.of();
         try {
-            // Offsets that end the hold are left out by the next look, which decides anew.
+            // The next attempt decides again, and skips the offsets that made the producer fail.
             Ended done = Calls.again(UnfitCommitException.class, () -> attempt(true));
             seen = done.round();
             return ended(done);

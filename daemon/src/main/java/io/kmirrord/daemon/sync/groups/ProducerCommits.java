@@ -111,7 +111,7 @@ public final class ProducerCommits implements GroupCommits {
             }
             return refused;
         } catch (RuntimeException e) {
-            // Fenced or in doubt: only another beginning tells.
+            // The producer is fenced or its state is unknown. Only a new producer can find out which.
             drop();
             throw e;
         }

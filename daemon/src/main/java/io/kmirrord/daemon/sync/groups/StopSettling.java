@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Settles group offsets of partitions that are about to open (hazards.md#stale-group-offsets): whoever synced them until now is fenced, then what lies
- * outside of the log is brought into it, or the first local records would be skipped. Partitions that stop together are
- * settled together.
+ * Clamps group offsets to the log before a stopped partition opens (hazards.md#stale-group-offsets). It fences the
+ * previous sync first. An offset above the log end would skip the first local records. Partitions that stop together
+ * are settled together.
  *
  * <p>A stop never waits for it longer than its patience: coordinators that are down would hold up a failover. What is not
  * settled then is logged. Thread-safe.

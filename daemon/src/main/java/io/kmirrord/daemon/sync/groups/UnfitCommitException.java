@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.sync.groups;
 
 /**
- * Offsets of one group were refused in a way that ends the hold of the transactional id. Those that hold it next leave these
- * offsets out, so that the others can be committed: begin again, and decide again.
+ * A broker refused the offsets of one group with an error that makes the transactional producer unusable. Those that
+ * hold it next leave these offsets out, so that the others can be committed: begin again, and decide again.
  */
 public final class UnfitCommitException extends RuntimeException {
     private static final long serialVersionUID = 1L;

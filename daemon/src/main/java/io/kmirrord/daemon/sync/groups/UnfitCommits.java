@@ -40,7 +40,8 @@ final class UnfitCommits {
     /**
      * Notes a refusal.
      *
-     * @param offsets that were refused together; if they are of several topics, the next commit tells of which
+     * @param offsets that were refused together; if they are of several topics, the next commit shows which topic is
+     *     the cause
      */
     void add(String group, Set<TopicPartition> offsets, String why, long nowMs) {
         againMs = nowMs + AGAIN_MS;
@@ -98,7 +99,7 @@ final class UnfitCommits {
         return all == null ? refused.get(new Part(group, partition.topic())) : all;
     }
 
-    /** Kafka's producer tells an error that it does not expect by its text alone. */
+    /** Kafka's producer reports an error that it does not expect by its text alone. */
     private static String advice(String why) {
         return ADVICE.entrySet().stream()
                 .filter(entry -> why.contains(entry.getKey().message()))

@@ -104,7 +104,10 @@ final class TransactionVersionIT {
         assertNoErrorLine(name);
     }
 
-    /** Neither the leader nor the coordinator, which is the same broker here, has a word for each marker (hazards.md#log-flood). */
+    /**
+     * Neither the leader nor the coordinator, which is the same broker here, has a word for each marker
+     * (hazards.md#log-flood).
+     */
     private static void assertNoErrorLine(String topic) throws IOException {
         assertThat(Files.readAllLines(cluster.kafka().node(NODE).logFile()))
                 .anyMatch(line -> line.contains(topic))

@@ -149,7 +149,10 @@ final class EveryLineIT {
         }
     }
 
-    /** The transaction ends, nothing is written, and no broker logs an error about it (hazards.md#markers-at-a-fence, hazards.md#log-flood). */
+    /**
+     * The transaction ends, nothing is written, and no broker logs an error about it (hazards.md#markers-at-a-fence,
+     * hazards.md#log-flood).
+     */
     private static void swallowAMarker(BridgeCluster bridges) throws Exception {
         String name = "begun-here";
         Uuid id = bridges.admin()

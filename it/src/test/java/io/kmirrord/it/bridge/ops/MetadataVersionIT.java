@@ -20,7 +20,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Brokers 4.4.0 on older metadata versions (hazards.md#unsupported-metadata-version), many partitions at once (hazards.md#metadata-overload) and a full disk (hazards.md#full-disk). */
+/**
+ * Brokers 4.4.0 on older metadata versions (hazards.md#unsupported-metadata-version), many partitions at once
+ * (hazards.md#metadata-overload) and a full disk (hazards.md#full-disk).
+ */
 @Tag("long")
 final class MetadataVersionIT {
     private static final int NODE = 1;

@@ -8,8 +8,8 @@ public final class BridgeClients {
     private BridgeClients() {}
 
     /**
-     * Starts a client on one daemon thread of its own and returns at once; {@link BridgeClient#hello} tells when the
-     * connection stands. A bridge that is not there (yet) is no error: the client goes on trying until it is closed.
+     * Starts a client on one daemon thread of its own and returns at once; {@link BridgeClient#hello} completes when it
+     * is connected. A bridge that is not there (yet) is no error: the client goes on trying until it is closed.
      */
     public static BridgeClient connect(ClientConfig config) {
         ClientLoop loop = new ClientLoop(config, new Backoff(config.minBackoff(), config.maxBackoff(), new Random()));

@@ -126,7 +126,7 @@ final class ClientConnection {
         }
     }
 
-    /** Reads, writes and looks at the time. */
+    /** Reads, writes and checks timeouts. */
     void turn(long nowNs) throws IOException, BridgeException {
         askForWatch();
         writer.write(channel);

@@ -34,7 +34,10 @@ public enum ErrorCode {
     REPLICA_NOT_IN_SYNC(21, Remedy.RETRY),
     /** An AlterReplicaLogDirs of this partition is under way. */
     MOVING(22, Remedy.RETRY),
-    /** The cut must be done as RESTART_AT (hazards.md#cut-without-an-epoch) or the partition copied in full (hazards.md#cut-after-compaction); the message says which. */
+    /**
+     * The cut must be done as RESTART_AT (hazards.md#cut-without-an-epoch) or the partition copied in full
+     * (hazards.md#cut-after-compaction); the message says which.
+     */
     CUT_NOT_ALLOWED(23, Remedy.GIVE_UP),
     /** A cut awaits its barrier: appends are held. */
     BARRIER_PENDING(24, Remedy.RETRY),

@@ -33,7 +33,7 @@ public record Fence(String mirror, long generation, Phase phase, int stopEpoch, 
     private static final int MOST_NAMED = 1_500;
     private static final int PHASES_PER_BYTE = 4;
 
-    /** The place of a phase is its 2 bits. */
+    /** The position of a phase in this list is its 2-bit code. */
     private static final List<Phase> PACKED = List.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING, Phase.STOPPED);
 
     public Fence {

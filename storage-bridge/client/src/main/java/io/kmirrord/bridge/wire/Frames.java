@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** From messages to frames and back, for client and server alike. Stateless. */
+/** Encodes messages as frames and decodes them, for client and server. Stateless. */
 public final class Frames {
     private static final Map<Class<?>, MessageType<?>> BY_FORM = new HashMap<>();
     private static final Map<Integer, MessageType<? extends Request>> REQUESTS = byNumber(RequestTypes.ALL);

@@ -2,8 +2,8 @@
 package io.kmirrord.bridge.wire;
 
 /**
- * Whom a mutating operation speaks for. The bridge refuses unless the topic is fenced for exactly this mirror and
- * generation (hazards.md#unmirrored-topics). Immutable.
+ * Identifies the mirror and generation of an operation that changes something. The bridge refuses unless the topic is
+ * fenced for exactly this mirror and generation (hazards.md#unmirrored-topics). Immutable.
  *
  * @param mirror name of the mirror, not empty
  * @param generation life of the mirror topic from start to stop, 1 or more; grows for ever

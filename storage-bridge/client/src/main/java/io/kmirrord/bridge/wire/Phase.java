@@ -7,8 +7,14 @@ public enum Phase {
     PREPARING,
     /** Clients refused (POLICY_VIOLATION), transaction markers swallowed. */
     MIRRORING,
-    /** Clients refused with NOT_ENOUGH_REPLICAS, which producers retry unseen (hazards.md#producers-during-a-stop); markers swallowed. */
+    /**
+     * Clients refused with NOT_ENOUGH_REPLICAS, which producers retry unseen (hazards.md#producers-during-a-stop);
+     * markers swallowed.
+     */
     STOPPING,
-    /** Open: clients write; producers of the mirrored part are forgotten on each leadership (hazards.md#mirrored-producer-state). */
+    /**
+     * Open: clients write; producers of the mirrored part are forgotten on each leadership
+     * (hazards.md#mirrored-producer-state).
+     */
     STOPPED
 }

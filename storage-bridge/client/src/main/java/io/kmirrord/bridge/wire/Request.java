@@ -53,9 +53,9 @@ public sealed interface Request {
      * Cuts to a batch boundary. Kills the token; appends are held until the barrier. Answer: {@link Response.Cut}.
      *
      * @param offset first offset to remove
-     * @param expectedEndOffset log end offset that the caller decided on. Anything else is {@link
-     *     ErrorCode#OFFSET_MISMATCH} with the leader's end as value, and nothing is changed: what was appended since the
-     *     caller looked was not decided upon, nor saved
+     * @param expectedEndOffset log end offset that the caller decided on. Anything else is
+     *     {@link ErrorCode#OFFSET_MISMATCH} with the leader's end as value, and nothing is changed: what was appended
+     *     since the caller checked was not decided upon, nor saved
      * @param nextEpoch lowest batch epoch of what will follow, compared by the bridge with the highest one cut; -1: the log
      *     was cut there under an earlier leader, and appends are held until every replica is seen to have followed
      */
@@ -140,7 +140,7 @@ public sealed interface Request {
     /**
      * As {@link PutFence}, of daemons of release 0.1 alone, which decide themselves: what they believe of the topic is
      * checked in the same event that writes. Else {@link ErrorCode#PARTITION_COUNT} or
-     * {@link ErrorCode#STOP_EPOCH_TOO_LOW}, which tell what is so. Answer: {@link Response.Written}.
+     * {@link ErrorCode#STOP_EPOCH_TOO_LOW}, which carry the current value. Answer: {@link Response.Written}.
      *
      * @param fence a stop epoch that the present fence has not must be above every leader epoch of the topic
      * @param partitions number of partitions that the topic has

@@ -141,7 +141,7 @@ public sealed interface Response {
     record Written(long metadataOffset) implements Response {}
 
     /**
-     * The fence is at least where it was asked to be.
+     * The fence has reached at least the requested phase.
      *
      * @param metadataOffset as in {@link Written}
      * @param stopEpoch of the fence, -1 before a stop

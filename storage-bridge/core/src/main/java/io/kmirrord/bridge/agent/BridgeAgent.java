@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Entry of the agent. Does nothing but wait for the class that only a broker or controller loads: the JVM option that
- * brings the agent reaches Kafka's command-line tools as well, which must not notice it (hazards.md#agent-in-kafka-tools).
+ * brings the agent reaches Kafka's command-line tools as well, which must not notice it
+ * (hazards.md#agent-in-kafka-tools).
  */
 public final class BridgeAgent {
     private BridgeAgent() {}

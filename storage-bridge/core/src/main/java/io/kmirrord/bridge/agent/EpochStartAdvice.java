@@ -3,7 +3,10 @@ package io.kmirrord.bridge.agent;
 
 import net.bytebuddy.asm.Advice;
 
-/** Around {@code UnifiedLog.assignEpochStartOffset}: skipped inside makeLeader of fenced partitions (hazards.md#empty-leader-epoch). */
+/**
+ * Around {@code UnifiedLog.assignEpochStartOffset}: skipped inside makeLeader of fenced partitions
+ * (hazards.md#empty-leader-epoch).
+ */
 final class EpochStartAdvice {
     private EpochStartAdvice() {}
 

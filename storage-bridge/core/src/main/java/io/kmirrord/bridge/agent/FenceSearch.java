@@ -12,8 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks in the metadata of a node that the bridge does not support for fences which this node cannot hold, by
- * reflection only. Until it knows better it says that there are some.
+ * Searches the metadata of an unsupported node for fences, which that node cannot enforce. Uses reflection only. Until
+ * it knows better it says that there are some.
  */
 final class FenceSearch implements Runnable, InvocationHandler {
     private static final String PUBLISHER = "org.apache.kafka.image.publisher.MetadataPublisher";

@@ -17,7 +17,7 @@ record HookPoint(String className, DeclaredMember member, Class<?> advice) {
     private static final String RECORDS = "Lorg/apache/kafka/common/record/(internal/)?MemoryRecords;";
     private static final String STORAGE = "Lorg/apache/kafka/storage/internals/log/";
 
-    /** Tells of the node itself; the only one that is woven in where the link check fails. */
+    /** Captures the node itself; the only one that is woven in where the link check fails. */
     static final HookPoint SHARED_SERVER =
             of("kafka.server.SharedServer", "<init>", ".*", CaptureAdvice.SharedServerBuilt.class);
 

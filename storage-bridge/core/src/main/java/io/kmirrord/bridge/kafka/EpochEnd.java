@@ -6,11 +6,11 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * Finds the end of an epoch that is above every one in a mirrored log. A stock leader is never asked: its own epoch, above
- * all others, stands in its log. A leader under a fence has no such entry (hazards.md#empty-leader-epoch), and may lead with less than a replica
- * that comes back has, such as one that led, was cut and took higher epochs before anybody fetched them (hazards.md#replica-that-missed-a-cut). Left
- * without an answer that replica would shorten itself to the end of the leader, wherever that lies, and ask again
- * without a pause. Stateless.
+ * Finds the end of an epoch that is above every one in a mirrored log. A stock leader is never asked: its own epoch,
+ * above all others, stands in its log. A leader under a fence has no such entry (hazards.md#empty-leader-epoch), and
+ * may lead with less than a replica that comes back has, such as one that led, was cut and took higher epochs before
+ * anybody fetched them (hazards.md#replica-that-missed-a-cut). Left without an answer that replica would shorten itself
+ * to the end of the leader, wherever that lies, and ask again without a pause. Stateless.
  */
 final class EpochEnd {
     private EpochEnd() {}

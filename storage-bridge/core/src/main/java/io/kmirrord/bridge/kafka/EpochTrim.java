@@ -9,8 +9,8 @@ import scala.Option;
 
 /**
  * Drops an epoch-start entry that stands at the end of a mirrored log: of an epoch of this cluster, with no batch
- * behind it, it would make a follower ask its leader for an epoch that the leader does not know, for ever (hazards.md#empty-leader-epoch).
- * Stateless.
+ * behind it, it would make a follower ask its leader for an epoch that the leader does not know, for ever
+ * (hazards.md#empty-leader-epoch). Stateless.
  */
 final class EpochTrim {
     private EpochTrim() {}

@@ -81,7 +81,7 @@ public final class FenceView {
         return replicas.of(topicId, partition);
     }
 
-    /** Returns every place where such a record lies. */
+    /** Returns all chunks that have such a record. */
     public Set<KnownReplicasText.Chunk> replicaChunks() {
         return replicas.chunks();
     }

@@ -81,9 +81,10 @@ final class Gate {
     }
 
     /**
-     * The coordinator gets the answer that its marker is written: it is done with this partition then, and neither side logs
-     * anything, whereas each exception that has the same effect costs an ERROR line here and another line there, once
-     * per refused transaction below TV2 (hazards.md#log-flood). Any other writer of a marker, such as an operator's tool, gets the error.
+     * The coordinator gets the answer that its marker is written: it is done with this partition then, and neither side
+     * logs anything, whereas each exception that has the same effect costs an ERROR line here and another line there,
+     * once per refused transaction below TV2 (hazards.md#log-flood). Any other writer of a marker, such as an
+     * operator's tool, gets the error.
      */
     private Object swallow(UnifiedLog log, String reason) {
         refusals.refused(log.topicPartition().topic(), "a transaction marker", reason);

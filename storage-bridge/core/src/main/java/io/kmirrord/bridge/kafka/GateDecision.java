@@ -8,11 +8,16 @@ import org.apache.kafka.storage.internals.log.AppendOrigin;
 enum GateDecision {
     /** Append. */
     PASS,
-    /** Forget the producers of the mirrored part if this leadership did not yet (hazards.md#mirrored-producer-state), then append. */
+    /**
+     * Forget the producers of the mirrored part if this leadership did not yet (hazards.md#mirrored-producer-state),
+     * then append.
+     */
     RESET_AND_PASS,
     /** POLICY_VIOLATION: the client gets this error, and does not try again. */
     REFUSE,
-    /** NOT_ENOUGH_REPLICAS: producers try again unseen until the partition opens (hazards.md#producers-during-a-stop). */
+    /**
+     * NOT_ENOUGH_REPLICAS: producers try again unseen until the partition opens (hazards.md#producers-during-a-stop).
+     */
     DELAY,
     /**
      * Answered as if the marker were written: the transaction coordinator goes on without asking again. Never a

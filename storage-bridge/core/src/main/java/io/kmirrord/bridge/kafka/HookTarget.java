@@ -46,7 +46,10 @@ public interface HookTarget {
         return null;
     }
 
-    /** Returns true if {@code makeLeader} must not record the start of its epoch in this log (hazards.md#empty-leader-epoch). */
+    /**
+     * Returns true if {@code makeLeader} must not record the start of its epoch in this log
+     * (hazards.md#empty-leader-epoch).
+     */
     default boolean skipsEpochStart(Object log) {
         return false;
     }

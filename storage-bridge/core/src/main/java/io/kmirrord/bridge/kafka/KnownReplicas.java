@@ -13,9 +13,10 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicas of one partition of a mirrored topic whose logs are good, as the metadata log holds them (hazards.md#returning-replica). A replica is trusted
- * from the start of the mirror, or from when it was first in sync after it had been assigned; before that it is
- * joining, and whatever it brings along from an earlier life is not to be relied on. Immutable.
+ * Replicas of one partition of a mirrored topic whose logs are good, as the metadata log holds them
+ * (hazards.md#returning-replica). A replica is trusted from the start of the mirror, or from when it was first in sync
+ * after it had been assigned; before that it is joining, and whatever it brings along from an earlier life is not to be
+ * relied on. Immutable.
  *
  * @param since for each replica the leader epoch at which it was found to be joining, or {@link #TRUSTED}
  */

@@ -59,7 +59,7 @@ record KnownReplicasTable(Map<Chunk, Value> values) {
         return value == null ? null : value.partitions.get(partition);
     }
 
-    /** Returns the places of all topics. */
+    /** Returns the chunks of all topics. */
     Set<Chunk> chunks() {
         return values.keySet();
     }

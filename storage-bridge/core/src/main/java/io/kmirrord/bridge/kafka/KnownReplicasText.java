@@ -39,7 +39,7 @@ public final class KnownReplicasText {
             return CONFIG_PREFIX + topicId + "." + number;
         }
 
-        /** Returns the place of a key, or null if it is none of these. */
+        /** Returns the chunk of a key, or null if it is none of these. */
         static @Nullable Chunk parse(String key) {
             int dot = key.lastIndexOf('.');
             if (!key.startsWith(CONFIG_PREFIX) || dot < CONFIG_PREFIX.length()) {

@@ -108,7 +108,10 @@ final class ProduceHook {
         return new PartitionResponse(error, refusals.refused(topic, "a produce request", reason));
     }
 
-    /** A request by name may carry the zero id while the partition is there: then the partition knows its id (hazards.md#late-client-append). */
+    /**
+     * A request by name may carry the zero id while the partition is there: then the partition knows its id
+     * (hazards.md#late-client-append).
+     */
     private static Uuid topicId(ReplicaManager replicaManager, TopicIdPartition partition) {
         if (!partition.topicId().equals(Uuid.ZERO_UUID)) {
             return partition.topicId();

@@ -10,13 +10,13 @@ import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * Forgets what producers wrote in the mirrored part of a log (hazards.md#mirrored-producer-state), in memory and idempotent. A batch that is
- * remembered makes the leader take a new batch of the same producer id, epoch and sequence for a repetition: the
- * client gets "stored" and its record is nowhere.
+ * Forgets what producers wrote in the mirrored part of a log (hazards.md#mirrored-producer-state), in memory and
+ * idempotent. A batch that is remembered makes the leader take a new batch of the same producer id, epoch and sequence
+ * for a repetition: the client gets "stored" and its record is nowhere.
  *
- * <p>Below the mark nothing may be remembered, at or above it everything must (hazards.md#lost-local-producer-state): so entries are cleaned batch by
- * batch, and forgotten when no batch is left. Producers with an open transaction stay: it began above the mark, since
- * a stop aborts all others.
+ * <p>Below the mark nothing may be remembered, at or above it everything must (hazards.md#lost-local-producer-state):
+ * so entries are cleaned batch by batch, and forgotten when no batch is left. Producers with an open transaction stay:
+ * it began above the mark, since a stop aborts all others.
  *
  * <p>Entries that remember no batch (the markers of transaction version 2 clear them) cannot be distinguished by offset.
  * They are distinguished by time: the mark is stamped not before the newest such entry of the mirrored part

@@ -7,7 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a refusal is worth a line: one per topic and minute, with the count since the last (hazards.md#log-flood: a forgotten producer tries 50,000 times a second). Thread-safe.
+ * Decides when a refusal is worth a line: one per topic and minute, with the count since the last
+ * (hazards.md#log-flood: a forgotten producer tries 50,000 times a second). Thread-safe.
  */
 final class RefusalLog {
     static final long WINDOW_MS = 60_000;

@@ -21,9 +21,9 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Empties the log of a replica that was taken off the assignment and put back while its broker was down, or did not
- * look (hazards.md#returning-replica). Kafka removes a log whose replica is not assigned when it meets it, and takes any other for a good one;
- * under a cut in between the log holds what was cut, which nothing tells from what followed if the epochs are the
- * same. Called by the thread that applies metadata.
+ * notice (hazards.md#returning-replica). Kafka removes a log whose replica is not assigned when it meets it, and takes
+ * any other for a good one; under a cut in between the log holds what was cut, which nothing distinguishes from what
+ * followed if the epochs are the same. Called by the thread that applies metadata.
  */
 final class StaleLogs {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
@@ -39,7 +39,7 @@ final class StaleLogs {
     private record Good(WeakReference<UnifiedLog> log, int leaderEpoch) {}
 
     /**
-     * Looks at the log of a replica that began to follow a new leader epoch, before its fetcher starts.
+     * Checks the log of a replica that began to follow a new leader epoch, before its fetcher starts.
      *
      * @param image the metadata that is being applied
      */

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The one check, all or nothing, made before a hook is woven in (hazards.md#unsupported-broker). What is checked is read from
- * the bridge's own class files, so that no list can fall behind the code; hook points and reflective members, which
- * no class file shows, are handed in.
+ * The one check, all or nothing, made before a hook is woven in (hazards.md#unsupported-broker). What is checked is
+ * read from the bridge's own class files, so that no list can fall behind the code; hook points and reflective members,
+ * which no class file shows, are handed in.
  */
 public final class LinkCheck {
     private final ClassBytes own;

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that keeps the socket in its place and lets peers in. Looks once a second whether the socket is still
- * there, and tries once a second, for ever, to put it back. May block on user look-ups, which is why it is not the I/O
- * loop.
+ * Accepts connections from allowed peers, and recreates the socket file if it is deleted. Checks once a second whether
+ * the socket is still there, and tries once a second, for ever, to put it back. May block on user look-ups, which is
+ * why it is not the I/O loop.
  */
 final class Acceptor implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);

@@ -36,7 +36,7 @@ final class AllowedPeers {
         lookUp(nowNs);
     }
 
-    /** Tells the user that the broker runs as: the owner of the socket that it made. */
+    /** Sets the user that the broker runs as: the owner of the socket that it made. */
     void self(UserPrincipal user) {
         self = user;
     }

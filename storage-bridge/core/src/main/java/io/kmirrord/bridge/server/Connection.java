@@ -279,7 +279,7 @@ final class Connection {
     void checkDeadlines(long nowNs, long timeoutNs) {
         boolean notRead = memoryPaused || closing || writer.queuedBytes() > maxFrameBytes;
         if (notRead && inputSinceNs != NOT_RUNNING) {
-            inputSinceNs = nowNs; // we did not look: no fault of the peer
+            inputSinceNs = nowNs; // the bridge did not read, so the peer is not at fault
         }
         if (inputSinceNs != NOT_RUNNING && nowNs - inputSinceNs > timeoutNs) {
             loop.warn(

@@ -62,7 +62,7 @@ final class IoLoop implements Runnable {
         wake();
     }
 
-    /** Makes the loop look at once at what waits for memory. From any thread. */
+    /** Wakes the loop to serve connections that wait for memory. From any thread. */
     void wake() {
         Selector opened = selector;
         if (opened != null && woken.compareAndSet(false, true)) {

@@ -31,7 +31,7 @@ final class SocketDirectory {
     }
 
     /**
-     * Sees to it that the directory is there.
+     * Creates the directory if it is missing.
      *
      * @throws IOException if it is missing and can't be made, or others than this process and root can replace what is in it
      */

@@ -50,7 +50,7 @@ final class SocketFile {
      * Binds.
      *
      * @return a listening, non-blocking channel; the file has mode 0660 and the group of its directory
-     * @throws IOException if the place can't be used now; says why and what to do
+     * @throws IOException if the path can't be used now; says why and what to do
      */
     ServerSocketChannel bind() throws IOException {
         directory.ensure();

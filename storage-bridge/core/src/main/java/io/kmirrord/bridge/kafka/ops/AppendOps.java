@@ -17,7 +17,7 @@ import java.util.concurrent.locks.Lock;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
-/** BEGIN and APPEND. Thread-safe. */
+/** Serves BEGIN and APPEND: issues the writer's token, and appends mirrored batches. Thread-safe. */
 final class AppendOps {
     private static final Set<Phase> APPENDABLE = EnumSet.of(Phase.MIRRORING);
 

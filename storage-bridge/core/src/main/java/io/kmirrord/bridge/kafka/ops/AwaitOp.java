@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 
-/** AWAIT: looks again and again, with no lock held in between. Thread-safe. */
+/** Serves AWAIT. It polls the replicas, and holds no lock between two checks. Thread-safe. */
 final class AwaitOp {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -23,7 +23,7 @@ final class AwaitOp {
         this.replicas = replicas;
     }
 
-    /** One look: the answer if it is there, else who lags; and whether the high watermark was raised. */
+    /** Result of one check: the answer if it is there, else who lags; and whether the high watermark was raised. */
     private record Check(Response.@Nullable Awaited answer, String missing, boolean raised) {}
 
     Response.Awaited await(Request.Await request) throws BridgeException {

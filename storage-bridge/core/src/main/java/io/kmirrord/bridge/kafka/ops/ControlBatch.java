@@ -25,7 +25,7 @@ final class ControlBatch {
 
     private ControlBatch() {}
 
-    /** Gives a batch its place in the log, which no checksum covers. Returns the batch. */
+    /** Gives a batch its position in the log, which no checksum covers. Returns the batch. */
     static ByteBuffer at(long offset, int leaderEpoch, ByteBuffer batch) {
         return batch.putLong(0, offset).putInt(LEADER_EPOCH_OFFSET, leaderEpoch);
     }

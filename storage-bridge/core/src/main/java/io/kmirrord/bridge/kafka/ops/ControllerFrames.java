@@ -20,7 +20,7 @@ import org.apache.kafka.common.requests.AllocateProducerIdsResponse;
 
 /** Frames between two bridges: the same as on the socket. Pure. */
 final class ControllerFrames {
-    /** Nobody tells answers apart by it: they come in the order of the calls. */
+    /** It is not used to match answers: they come in the order of the calls. */
     private static final int ID = 1;
 
     private ControllerFrames() {}

@@ -134,8 +134,9 @@ final class CreateTopicOp {
     }
 
     /**
-     * Kafka never gives an id twice, so a broker that was away takes the log dir of the deleted topic for the new
-     * one's (hazards.md#returning-replica): all must be there, and the epochs must be above those of the old life. Returns the lowest that is.
+     * Kafka never gives an id twice, so a broker that was away takes the log dir of the deleted topic for the new one's
+     * (hazards.md#returning-replica): all must be there, and the epochs must be above those of the old life. Returns
+     * the lowest that is.
      */
     private int lowestAgain(QuorumController controller, Request.CreateTopic request, Fence leftOver)
             throws BridgeException {

@@ -10,10 +10,10 @@ import java.util.Map;
  * Finds out when no follower can still append what a cut removed: a response with the old data may be on its way while the leader has the
  * follower at the cut already.
  *
- * <p>No clock (hazards.md#proof-of-a-cut): each fetch of a follower puts a new state object in place of the old one. A fetch may have read
- * before the cut and be recorded after it, since Kafka reads under the partition's lock and records after it (Partition
- * .fetchRecords). The fetch after that one was sent later, so two changes since the cut always suffice. One suffices
- * where the follower had fetched above the cut: it comes back to the cut only after it truncated.
+ * <p>No clock (hazards.md#proof-of-a-cut): each fetch of a follower puts a new state object in place of the old one. A
+ * fetch may have read before the cut and be recorded after it, since Kafka reads under the partition's lock and records
+ * after it (Partition .fetchRecords). The fetch after that one was sent later, so two changes since the cut always
+ * suffice. One suffices where the follower had fetched above the cut: it comes back to the cut only after it truncated.
  *
  * <p>Confined to the lock of its {@link PartitionSlot}; snapshots are taken under the partition's lock.
  */
@@ -29,7 +29,7 @@ final class CutBarrier {
         REPEATED,
         /** First half of RESTART_AT: the log is empty and starts at 0. */
         EMPTIED,
-        /** Second half of RESTART_AT: the log is empty and starts where it was asked to. */
+        /** Second half of RESTART_AT: the log is empty and starts at the requested offset. */
         STARTED
     }
 
@@ -111,7 +111,7 @@ final class CutBarrier {
     }
 
     /**
-     * Looks at the followers again.
+     * Checks the followers again.
      *
      * @param epoch present leader epoch: a new one resets the state objects, and the counting begins anew
      * @param seen every remote replica, taken under the read lock

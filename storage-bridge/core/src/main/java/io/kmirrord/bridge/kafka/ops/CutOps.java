@@ -102,7 +102,10 @@ final class CutOps {
         return new Response.Cut(log.logEndOffset(), cut);
     }
 
-    /** Begins the barrier of an earlier leader, which ended with it (hazards.md#replica-that-missed-a-cut), and may have cut any epoch below the present one. */
+    /**
+     * Begins the barrier of an earlier leader, which ended with it (hazards.md#replica-that-missed-a-cut), and may have
+     * cut any epoch below the present one.
+     */
     private static void repeatBarrier(Replica replica, long end, int leaderEpoch) {
         replica.lagging();
         CutBarrier present = replica.slot().barrier();
@@ -124,7 +127,10 @@ final class CutOps {
         }
     }
 
-    /** The caller may have slept since it looked: what another one appended meanwhile is not the caller's to remove. */
+    /**
+     * The caller may have been paused since it read the log end: what another one appended meanwhile is not the
+     * caller's to remove.
+     */
     static void checkEnd(Replica replica, long expected, long end) throws BridgeException {
         if (expected != end) {
             throw new BridgeException(
@@ -135,7 +141,10 @@ final class CutOps {
         }
     }
 
-    /** Below or at its start, or down to no epoch at all, the log could not be distinguished from others' (hazards.md#cut-without-an-epoch). */
+    /**
+     * Below or at its start, or down to no epoch at all, the log could not be distinguished from others'
+     * (hazards.md#cut-without-an-epoch).
+     */
     private static void checkNeedsNoRestart(Replica replica, UnifiedLog log, List<EpochEntry> epochs, long offset)
             throws BridgeException {
         if (offset <= log.logStartOffset() || Epochs.emptiedBy(epochs, offset)) {
@@ -175,8 +184,9 @@ final class CutOps {
     }
 
     /**
-     * A replica that is not assigned may come back with the log that it has now (hazards.md#returning-replica): it is distinguished from the others
-     * by what the controller recorded of them, so that must be up to date before the log is changed.
+     * A replica that is not assigned may come back with the log that it has now (hazards.md#returning-replica): it is
+     * distinguished from the others by what the controller recorded of them, so that must be up to date before the log
+     * is changed.
      */
     static void checkAllKnown(Replica replica, String why) throws BridgeException {
         KnownReplicas known = replica.known();

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps mirroring from filling a log dir, which would take the dir offline or the broker down (hazards.md#full-disk). Thread-safe. */
+/**
+ * Keeps mirroring from filling a log dir, which would take the dir offline or the broker down (hazards.md#full-disk).
+ * Thread-safe.
+ */
 final class DiskGuard {
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -25,8 +25,9 @@ import org.apache.kafka.server.common.MetadataVersion;
 
 /**
  * ENSURE_EPOCH: rewrites the record of a partition as it is, with a higher leader epoch and the next partition epoch,
- * since brokers skip a record whose partition epoch did not grow. One event at a time, paced (hazards.md#metadata-overload); calls that come meanwhile
- * share the next event, so that thousands of partitions that stop together do not wait for a commit each. Thread-safe.
+ * since brokers skip a record whose partition epoch did not grow. One event at a time, paced
+ * (hazards.md#metadata-overload); calls that come meanwhile share the next event, so that thousands of partitions that
+ * stop together do not wait for a commit each. Thread-safe.
  */
 final class EnsureEpochOp {
     private static final Set<Phase> ACCEPTED = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
@@ -80,7 +81,7 @@ final class EnsureEpochOp {
             BridgeException refusal = Failures.toRefusal("EnsureEpoch", e);
             calls.forEach(call -> call.refuse(refusal));
         }
-        // Not what was requested: most of what is asked again is done already.
+        // Not what was requested: most of what is requested again is done already.
         pacer.reserve(written.get(), System.nanoTime());
     }
 

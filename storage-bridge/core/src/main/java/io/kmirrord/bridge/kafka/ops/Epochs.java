@@ -48,7 +48,10 @@ final class Epochs {
         return entries.isEmpty() || entries.get(0).startOffset() >= offset;
     }
 
-    /** Returns the first entry whose epoch is above the source's, null if all are the source's (hazards.md#missing-agent). */
+    /**
+     * Returns the first entry whose epoch is above the source's, null if all are the source's
+     * (hazards.md#missing-agent).
+     */
     static @Nullable EpochEntry foreign(List<EpochEntry> entries, int sourceLeaderEpoch) {
         for (EpochEntry entry : entries) {
             if (entry.epoch() > sourceLeaderEpoch) {

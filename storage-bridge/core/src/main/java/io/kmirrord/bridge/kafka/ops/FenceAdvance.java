@@ -86,7 +86,8 @@ final class FenceAdvance {
         for (int partition : request.partitions()) {
             phases[partition] = later(phases[partition], request.phase());
         }
-        // The earliest of all, so that a new partition of a topic is writable only once all others are (hazards.md#partly-stopped-topic).
+        // The earliest of all, so that a new partition of a topic is writable only once all others are
+        // (hazards.md#partly-stopped-topic).
         Phase base = later(rest, Arrays.stream(phases).min(Phase::compareTo).orElse(rest));
         SortedMap<Integer, Phase> exceptions = new TreeMap<>();
         for (int partition = 0; partition < partitions; partition++) {

@@ -8,8 +8,8 @@ import io.kmirrord.bridge.wire.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Allowed changes of a fence (hazards.md#state-topic-rollback): the record is the authority against a lost or rolled-back state topic, so it only ever
- * moves forwards. Pure.
+ * Allowed changes of a fence (hazards.md#state-topic-rollback): the record is the authority against a lost or
+ * rolled-back state topic, so it only ever moves forwards. Pure.
  */
 final class FenceRules {
     private FenceRules() {}
@@ -45,7 +45,10 @@ final class FenceRules {
         }
     }
 
-    /** A new life begins before its cut, so that markers of clients' open transactions still land (hazards.md#markers-at-a-fence). */
+    /**
+     * A new life begins before its cut, so that markers of clients' open transactions still land
+     * (hazards.md#markers-at-a-fence).
+     */
     private static void checkNewGeneration(@Nullable Fence present, Fence next, int partitions) throws BridgeException {
         if (next.phase() != Phase.PREPARING || !next.exceptions().isEmpty() || next.stopEpoch() >= 0) {
             throw new BridgeException(

@@ -17,7 +17,9 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
-/** Writes at the controller whose logs are good (hazards.md#returning-replica), on its event thread. Stateless. */
+/**
+ * Records which replicas have valid logs (hazards.md#returning-replica), on the controller's event thread. Stateless.
+ */
 final class KnownReplicaRecords {
     private KnownReplicaRecords() {}
 
@@ -33,7 +35,7 @@ final class KnownReplicaRecords {
     }
 
     /**
-     * Adds what has to be written for the partitions of one place. A value that cannot be read is not changed: it is
+     * Adds what has to be written for the partitions of one chunk. A value that cannot be read is not changed: it is
      * another bridge's, and a missing one only keeps cuts from being made.
      */
     static void update(

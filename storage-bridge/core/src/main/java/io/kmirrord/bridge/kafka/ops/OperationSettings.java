@@ -7,8 +7,8 @@ import java.util.Set;
 /**
  * Settings of the operations. Immutable.
  *
- * @param diskFloorBytes free bytes of a log dir below which APPEND is refused (hazards.md#full-disk); -1 for the larger of 10 GiB and
- *     5 % of the disk
+ * @param diskFloorBytes free bytes of a log dir below which APPEND is refused (hazards.md#full-disk); -1 for the larger
+ *     of 10 GiB and 5 % of the disk
  * @param metadataRecordsPerSecond pace of ENSURE_EPOCH, so that heartbeats get through (hazards.md#metadata-overload)
  * @param topics that may become mirrors
  */

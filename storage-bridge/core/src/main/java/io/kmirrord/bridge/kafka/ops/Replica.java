@@ -78,9 +78,9 @@ final class Replica {
     }
 
     /**
-     * Raises the high watermark of a leader as far as the replicas allow; the caller holds one of the partition's locks.
-     * Kafka waits up to replica.lag.time.max.ms for a replica that left the in-sync ones, and then looks again only when
-     * something is appended or a follower fetches something new: in a mirror whose source is gone, never.
+     * Raises the high watermark of a leader as far as the replicas allow; the caller holds one of the partition's
+     * locks. Kafka waits up to replica.lag.time.max.ms for a replica that left the in-sync ones, and then checks again
+     * only when something is appended or a follower fetches something new: in a mirror whose source is gone, never.
      *
      * @return true if it was raised: delayed requests are to be completed then, with no lock held
      */
@@ -175,7 +175,7 @@ final class Replica {
         return assigned;
     }
 
-    /** Returns whose logs are good as far as the metadata tells this node, null if it does not. */
+    /** Returns the replicas with valid logs by this node's metadata, null if it has no record of them. */
     @Nullable
     KnownReplicas known() {
         return node.fences().replicas(TopicRules.uuid(id.topicId()), id.partition());
@@ -197,7 +197,7 @@ final class Replica {
     }
 
     /**
-     * Looks whether the barrier is passed, and forgets it once every assigned replica has. The caller holds the slot's
+     * Checks whether the barrier is passed, and forgets it once every assigned replica has. The caller holds the slot's
      * monitor and one of the partition's locks.
      */
     CutBarrier.Lagging lagging() {

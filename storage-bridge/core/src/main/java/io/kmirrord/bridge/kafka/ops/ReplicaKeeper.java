@@ -32,9 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On the active controller, records which replicas of mirrored topics joined, came in sync and left (hazards.md#returning-replica). The thread
- * that publishes metadata only compares; a thread of the bridge asks the controller to write, which decides anew from
- * what it has then. What fails is tried again with the next image, which comes twice a second at least. Thread-safe.
+ * On the active controller, records which replicas of mirrored topics joined, came in sync and left
+ * (hazards.md#returning-replica). The thread that publishes metadata only compares; a thread of the bridge asks the
+ * controller to write, which decides anew from what it has then. What fails is tried again with the next image, which
+ * comes twice a second at least. Thread-safe.
  */
 final class ReplicaKeeper implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");

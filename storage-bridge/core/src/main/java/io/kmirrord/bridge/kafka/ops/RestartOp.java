@@ -11,9 +11,10 @@ import java.util.concurrent.locks.Lock;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /**
- * RESTART_AT. Followers above the new start would ask in vain for ever while the leader is empty: through 0, in two
- * halves. Each half is one section under the partition's write lock (hazards.md#proof-of-a-cut) and removes only what the caller knew of: no
- * lock is held while a barrier is awaited. Thread-safe.
+ * Serves RESTART_AT: empties a log and starts it at a given offset. Followers above the new start would ask in vain for
+ * ever while the leader is empty: through 0, in two halves. Each half is one section under the partition's write lock
+ * (hazards.md#proof-of-a-cut) and removes only what the caller knew of: no lock is held while a barrier is awaited.
+ * Thread-safe.
  */
 final class RestartOp {
     private final Replicas replicas;

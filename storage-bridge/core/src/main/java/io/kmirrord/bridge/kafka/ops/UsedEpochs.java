@@ -13,11 +13,11 @@ import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The highest leader epoch that the bridge gave, or found, for a topic id: dynamic config {@code
- * kmirrord.epochs.<topicId>} beside the fence, value {@code v1;<epoch>}. It outlives the topic. Elections add to it
- * unseen, one at a time; a topic that is created again with the id begins a block of epochs (hazards.md#epoch-blocks) above it, which
- * no number of elections fills. A bridge that does not know the key ignores it. Used on the event thread of the
- * controller only. Stateless.
+ * The highest leader epoch that the bridge gave, or found, for a topic id: dynamic config
+ * {@code kmirrord.epochs.<topicId>} beside the fence, value {@code v1;<epoch>}. It outlives the topic. Elections add to
+ * it unseen, one at a time; a topic that is created again with the id begins a block of epochs
+ * (hazards.md#epoch-blocks) above it, which no number of elections fills. A bridge that does not know the key ignores
+ * it. Used on the event thread of the controller only. Stateless.
  */
 final class UsedEpochs {
     static final String CONFIG_PREFIX = "kmirrord.epochs.";

@@ -13,7 +13,10 @@ import org.apache.kafka.common.record.internal.Record;
 import org.junit.jupiter.api.Test;
 
 final class ControlBatchTest {
-    /** The mark at timestamp 1, before a leader gives it offset and epoch: for brokers that know type 7 (hazards.md#stop-mark-format). */
+    /**
+     * The mark at timestamp 1, before a leader gives it offset and epoch: for brokers that know type 7
+     * (hazards.md#stop-mark-format).
+     */
     private static final String MARK = "0000000000000000" // base offset
             + "0000003e" // length
             + "ffffffff" // partition leader epoch
