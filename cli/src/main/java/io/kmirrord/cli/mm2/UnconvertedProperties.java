@@ -16,7 +16,8 @@ import java.util.Optional;
 record UnconvertedProperties(String target, List<Flow> flows, List<String> clusters) {
     private static final PropertyResult OFFSETS =
             PropertyResult.notNeeded("offsets are those of the source, so nothing has to be translated");
-    private static final PropertyResult CONNECT = PropertyResult.notNeeded("it is for Kafka Connect, which has no part here");
+    private static final PropertyResult CONNECT =
+            PropertyResult.notNeeded("it is for Kafka Connect, which has no part here");
     private static final PropertyResult BY_DAEMONS = PropertyResult.notNeeded("the daemons choose it");
     private static final PropertyResult CLASSES = PropertyResult.noEquivalent("no classes are loaded");
     private static final PropertyResult BATCHES =
@@ -37,12 +38,15 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
         rules.put("emit.offset-syncs*", OFFSETS);
         rules.put("offset-syncs.*", OFFSETS);
         rules.put("offset.lag.max", OFFSETS);
-        rules.put("replication.policy*", PropertyResult.notNeeded("topics have the names that they have at the source"));
+        rules.put(
+                "replication.policy*", PropertyResult.notNeeded("topics have the names that they have at the source"));
         rules.put(
                 "refresh.topics.interval.seconds",
                 PropertyResult.notNeeded("discovery.interval.ms of the daemons, docs/daemon.md"));
         rules.put("refresh.groups*", PropertyResult.notNeeded("each sync of groups looks for new ones"));
-        rules.put("use.defaults.from", PropertyResult.noEquivalent("a config that the source does not set stays as it is here"));
+        rules.put(
+                "use.defaults.from",
+                PropertyResult.noEquivalent("a config that the source does not set stays as it is here"));
         for (var old : List.of("topics.blacklist", "groups.blacklist", "config.properties.blacklist")) {
             rules.put(old, PropertyResult.notNeeded("the list of the newer name, which is there too, is stronger"));
         }
@@ -53,12 +57,18 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
         rules.put("transforms*", PropertyResult.noEquivalent("records are copied byte for byte"));
         rules.put("predicates*", PropertyResult.noEquivalent("records are copied byte for byte"));
         rules.put("config.providers*", PropertyResult.notNeeded("source profiles name files with passwords"));
-        rules.put("exactly.once.*", PropertyResult.notNeeded("a record is copied once, to the offset that it has at the source"));
+        rules.put(
+                "exactly.once.*",
+                PropertyResult.notNeeded("a record is copied once, to the offset that it has at the source"));
         rules.put("transaction.boundary*", CONNECT);
         rules.put("consumer.isolation.level", BATCHES);
-        rules.put("consumer.auto.offset.reset", PropertyResult.noEquivalent("a copy begins where the log of the source begins"));
+        rules.put(
+                "consumer.auto.offset.reset",
+                PropertyResult.noEquivalent("a copy begins where the log of the source begins"));
         rules.put("producer.compression.type", BATCHES);
-        rules.put("producer.*", PropertyResult.notNeeded("nothing is produced: the daemons write through the storage bridge"));
+        rules.put(
+                "producer.*",
+                PropertyResult.notNeeded("nothing is produced: the daemons write through the storage bridge"));
         rules.put("consumer.*", BY_DAEMONS);
         rules.put("admin.*", BY_DAEMONS);
         rules.put("ssl.engine.factory.class", CLASSES);

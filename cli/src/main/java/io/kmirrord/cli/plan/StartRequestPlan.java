@@ -87,8 +87,8 @@ public record StartRequestPlan(
         if (consents.isEmpty() || !requested.isEmpty()) {
             var key = new RecordKey.Request(mirror, stamp.operationId());
             request = Optional.of(key);
-            steps.add(
-                    "ask the daemons to start " + (requested.isEmpty() ? "the patterns of the mirror" : Texts.some(requested)));
+            steps.add("ask the daemons to start "
+                    + (requested.isEmpty() ? "the patterns of the mirror" : Texts.some(requested)));
             writes.add(new StateRecord(
                     key,
                     new RecordValue.StartRequest(

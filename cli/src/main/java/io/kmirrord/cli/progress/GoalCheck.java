@@ -135,7 +135,12 @@ public final class GoalCheck {
         var failure = state.failure();
         var remedy = failure == null ? "" : failure.code().remedy();
         return new PartitionResult(
-                goal.topic(), partition, name, willRetry(state) ? GoalStatus.WAITING : GoalStatus.FAILED, reason, remedy);
+                goal.topic(),
+                partition,
+                name,
+                willRetry(state) ? GoalStatus.WAITING : GoalStatus.FAILED,
+                reason,
+                remedy);
     }
 
     private static boolean isFailedSince(Goal goal, int partition, Recorded state) {

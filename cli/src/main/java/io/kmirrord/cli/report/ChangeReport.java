@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.progress.GoalStatus;
-import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.cli.progress.GoalStatus;
+import io.kmirrord.cli.progress.PartitionResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

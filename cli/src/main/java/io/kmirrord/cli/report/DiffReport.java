@@ -129,8 +129,8 @@ public record DiffReport(
         var unintended = differences.stream().filter(row -> !row.intended()).count();
         var intended = differences.size() - unintended;
         var text = new ArrayList<String>();
-        text.add((unintended == 0 ? "no differences" : unintended == 1 ? "1 difference" : unintended + " differences") + " in "
-                + (subjects.isEmpty() ? "nothing" : String.join(", ", subjects)));
+        text.add((unintended == 0 ? "no differences" : unintended == 1 ? "1 difference" : unintended + " differences")
+                + " in " + (subjects.isEmpty() ? "nothing" : String.join(", ", subjects)));
         if (intended > 0) {
             text.add(intended + " intended");
         }

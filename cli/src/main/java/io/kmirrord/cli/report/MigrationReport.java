@@ -3,8 +3,8 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.definitions.MirrorsYaml;
 import io.kmirrord.cli.io.TextTable;
-import io.kmirrord.cli.mm2.PropertyResult;
 import io.kmirrord.cli.mm2.Mm2Migration;
+import io.kmirrord.cli.mm2.PropertyResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Map;

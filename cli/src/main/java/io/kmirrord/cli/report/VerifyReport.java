@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.progress.VerifiedPartition;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.cli.progress.VerifiedPartition;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.progress.GoalCheck;
-import io.kmirrord.cli.progress.PartitionResult;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
@@ -12,6 +9,9 @@ import io.kmirrord.cli.plan.CutDetails;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StopDetails;
+import io.kmirrord.cli.progress.GoalCheck;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ChangeReport.Phase;
 import io.kmirrord.statemachine.Desired;

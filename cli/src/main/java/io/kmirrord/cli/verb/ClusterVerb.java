@@ -69,7 +69,9 @@ abstract class ClusterVerb implements Callable<Integer> {
     /** Says which daemons would not carry out what is requested. */
     private void noteIdleDaemons(Destination destination) {
         var idle = new TreeMap<String, Integer>();
-        destination.read(StateView::heartbeats).forEach((node, heartbeat) -> idle.merge(heartbeat.problem(), node, Math::min));
+        destination
+                .read(StateView::heartbeats)
+                .forEach((node, heartbeat) -> idle.merge(heartbeat.problem(), node, Math::min));
         idle.remove("");
         idle.forEach((problem, node) -> note("the daemon beside node " + node + " does nothing: " + problem));
     }

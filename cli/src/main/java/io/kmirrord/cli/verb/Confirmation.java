@@ -30,7 +30,9 @@ final class Confirmation {
         }
         var mirror = verb.mirror;
         var source = Objects.requireNonNullElse(
-                destination.read(view -> MirrorSnapshot.definition(view, mirror)).sourceClusterId(),
+                destination
+                        .read(view -> MirrorSnapshot.definition(view, mirror))
+                        .sourceClusterId(),
                 "unknown, since it never answered");
         var typed = verb.context()
                 .terminal()

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;

@@ -77,8 +77,8 @@ final class CreateCommand extends ClusterVerb {
             if (check) {
                 // Before the daemons are troubled.
                 destination.readToEnd(view -> create.decide(view, stamp));
-                var report =
-                        new SourceCheckRequest(this, change.timeout()).run(destination, create.check(), stamp.operationId());
+                var report = new SourceCheckRequest(this, change.timeout())
+                        .run(destination, create.check(), stamp.operationId());
                 note(report.summary());
                 if (!report.isOk() && !change.dryRun()) {
                     note("create " + mirror + ": nothing was created, as not every daemon can use the source");

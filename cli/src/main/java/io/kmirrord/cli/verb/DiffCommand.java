@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.DiffPlan;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.DiffReport;
 import io.kmirrord.statemachine.codec.DiffCodec;
 import io.kmirrord.statemachine.diff.Subject;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.PrunePlan;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.PruneReport;
 import io.kmirrord.cli.report.PruneReport.Result;
 import io.kmirrord.cli.report.PruneReport.Row;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.plan.CheckPlan;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;

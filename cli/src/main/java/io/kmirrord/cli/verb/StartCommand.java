@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.progress.PartitionResult;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
@@ -10,6 +8,8 @@ import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.StartRequestPlan;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Looks for topics and partitions that are new at the source, and syncs what goes with the data, at once.",
             "New topics are started; it does not wait until they are copied. Skipped items are counted by subject:"
-                    + " describe lists it with the reasons. If the source does not answer, the exit code is 7."
+                    + " describe shows the reason for each. If the source does not answer, the exit code is 7."
         })
 final class SyncCommand extends MirrorVerb {
     @Mixin

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.progress.Verifications;
-import io.kmirrord.cli.progress.VerifiedPartition;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.VerifyRequestPlan;
+import io.kmirrord.cli.progress.Verifications;
+import io.kmirrord.cli.progress.VerifiedPartition;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.VerifyReport;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;

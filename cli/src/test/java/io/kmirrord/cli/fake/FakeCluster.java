@@ -3,8 +3,8 @@ package io.kmirrord.cli.fake;
 
 import io.kmirrord.cli.Mirrorctl;
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.cluster.Destinations;
 import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.cluster.Destinations;
 import io.kmirrord.cli.cluster.TopicLookup;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Console;

@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator;
 
 import io.kmirrord.daemon.coordinator.watch.Unowned;
-
 import io.kmirrord.daemon.sync.groups.GroupSync;
 import java.util.List;
 import java.util.Map;

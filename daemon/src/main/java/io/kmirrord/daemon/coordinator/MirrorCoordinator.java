@@ -1,16 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
-import io.kmirrord.daemon.coordinator.watch.Watchdog;
-
-import io.kmirrord.daemon.coordinator.requests.OldRequests;
-
-import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatProbes;
-
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
-
+import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatProbes;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
-
+import io.kmirrord.daemon.coordinator.requests.OldRequests;
+import io.kmirrord.daemon.coordinator.watch.Watchdog;
 import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;

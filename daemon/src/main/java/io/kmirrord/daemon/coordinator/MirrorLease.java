@@ -1,34 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
-import io.kmirrord.daemon.coordinator.requests.SyncNowJob;
-
-import io.kmirrord.daemon.coordinator.topics.StartJob;
-
-import io.kmirrord.daemon.coordinator.watch.SourceWrites;
-
-import io.kmirrord.daemon.coordinator.job.SourceCalls;
-
-import io.kmirrord.daemon.coordinator.requests.Promotion;
-
-import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
-
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
-import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
-
-import io.kmirrord.daemon.coordinator.watch.LineageWatch;
-
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
-
-import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
-
-import io.kmirrord.daemon.coordinator.requests.DiffJob;
-
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
-
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.SourceCalls;
+import io.kmirrord.daemon.coordinator.requests.DiffJob;
+import io.kmirrord.daemon.coordinator.requests.Promotion;
+import io.kmirrord.daemon.coordinator.requests.SyncNowJob;
 import io.kmirrord.daemon.coordinator.topics.Claims;
-
+import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
+import io.kmirrord.daemon.coordinator.topics.StartJob;
+import io.kmirrord.daemon.coordinator.watch.LineageWatch;
+import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
+import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
+import io.kmirrord.daemon.coordinator.watch.SourceWrites;
 import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.daemon.shard.TaskThread.Task;
 import io.kmirrord.daemon.sync.MirrorState;

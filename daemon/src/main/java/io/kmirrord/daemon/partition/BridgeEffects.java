@@ -47,8 +47,8 @@ final class BridgeEffects {
                 .thenApply(description -> {
                     if (description.partitions().isEmpty()
                             || !description.partitions().get(0).leader()) {
-                        throw new CompletionException(new BridgeException(
-                                ErrorCode.NOT_LEADER, "the local broker does not lead " + id));
+                        throw new CompletionException(
+                                new BridgeException(ErrorCode.NOT_LEADER, "the local broker does not lead " + id));
                     }
                     return description.partitions().get(0);
                 });
@@ -131,7 +131,8 @@ final class BridgeEffects {
 
     private CompletableFuture<Response.Awaited> await(MirrorPartition partition, EffectId id, long highWatermark) {
         return bridge.send(
-                new Request.Await(partition.bridgeId(), id.leaderEpoch(), highWatermark, WAIT_MS), Response.Awaited.class);
+                new Request.Await(partition.bridgeId(), id.leaderEpoch(), highWatermark, WAIT_MS),
+                Response.Awaited.class);
     }
 
     CompletableFuture<Event> awaitHighWatermark(MirrorPartition partition, Effect.AwaitHighWatermark effect) {
@@ -169,7 +170,8 @@ final class BridgeEffects {
                 .thenCompose(present -> present.isPresent()
                         ? CompletableFuture.completedFuture(present.get())
                         : bridge.send(
-                                        new Request.ResetMark(partition.ref(id), partition.bridgeId(), id.leaderEpoch()),
+                                        new Request.ResetMark(
+                                                partition.ref(id), partition.bridgeId(), id.leaderEpoch()),
                                         Response.Marked.class)
                                 .thenApply(Response.Marked::offset))
                 .thenCompose(
@@ -208,7 +210,7 @@ final class BridgeEffects {
     /** The fence of a topic in this node's view of the metadata. */
     CompletableFuture<Optional<Fence>> fence(MirrorPartition partition) {
         return bridge.send(new Request.Describe(List.of(partition.bridgeId())), Response.Description.class)
-                .thenApply(description ->
-                        Optional.ofNullable(description.fences().get(partition.id().topicId())));
+                .thenApply(description -> Optional.ofNullable(
+                        description.fences().get(partition.id().topicId())));
     }
 }

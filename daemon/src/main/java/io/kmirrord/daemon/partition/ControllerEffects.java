@@ -45,7 +45,8 @@ final class ControllerEffects {
 
     /** What the node sees was committed, and fences never move back. */
     private static boolean mirrors(Fence fence, MirrorPartition partition, EffectId id) {
-        return fence.ref().equals(partition.ref(id)) && fence.phaseOf(partition.id().partition()) == Phase.MIRRORING;
+        return fence.ref().equals(partition.ref(id))
+                && fence.phaseOf(partition.id().partition()) == Phase.MIRRORING;
     }
 
     private CompletableFuture<Event> advance(MirrorPartition partition, Effect.PutFence effect) {
@@ -67,13 +68,16 @@ final class ControllerEffects {
         CompletableFuture<Response.FenceAdvanced> advanced = controller.advanceFence(
                 partition.id().topicId(), partition.ref(id), Phase.valueOf(phase.name()), index, decideStop);
         return coded(id, advanced)
-                .thenCompose(answer ->
-                        inForce.at(partition.bridgeId(), answer.metadataOffset()).thenApply(nothing -> answer));
+                .thenCompose(answer -> inForce.at(partition.bridgeId(), answer.metadataOffset())
+                        .thenApply(nothing -> answer));
     }
 
     CompletableFuture<Event> raiseEpoch(MirrorPartition partition, Effect.RaiseEpoch effect) {
         CompletableFuture<Response.Written> raised = controller.raiseEpoch(
-                partition.id().topicId(), partition.ref(effect.id()), partition.id().partition(), effect.minEpoch());
+                partition.id().topicId(),
+                partition.ref(effect.id()),
+                partition.id().partition(),
+                effect.minEpoch());
         return coded(effect.id(), raised).thenApply(written -> new Event.EpochRaised(effect.id()));
     }
 

@@ -227,8 +227,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
 
     private static MirrorPartition partition(String mirror, LocalLeadership leadership) {
         TopicIdPartition id = leadership.partition();
-        return new MirrorPartition(
-                new PartitionId(mirror, id.topicId(), id.partition()), leadership.topic());
+        return new MirrorPartition(new PartitionId(mirror, id.topicId(), id.partition()), leadership.topic());
     }
 
     /** Leaderships that changed. To be called on the node queue. */
@@ -347,8 +346,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
 
     /** Asks what a mirror's source says of a mirror of a partition from here. Thread-safe. */
     public CompletableFuture<SourcePosition> position(PartitionId id, String topic) {
-        return sources.of(id.mirror())
-                .thenCompose(source -> source.position(new MirrorPartition(id, topic)));
+        return sources.of(id.mirror()).thenCompose(source -> source.position(new MirrorPartition(id, topic)));
     }
 
     /** What all actors do. Thread-safe. */

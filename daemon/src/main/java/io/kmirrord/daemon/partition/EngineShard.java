@@ -55,13 +55,21 @@ final class EngineShard implements AutoCloseable {
      *
      * @param mirror null where its settings cannot be used: the actor can stop, and never copies
      */
-    void gained(MirrorPartition partition, @Nullable MirrorRuntime mirror, SourceView view, Event.LeadershipGained event) {
+    void gained(
+            MirrorPartition partition, @Nullable MirrorRuntime mirror, SourceView view, Event.LeadershipGained event) {
         queue.post(() -> {
             MirrorCopies shared = mirror == null ? null : copies(mirror, view);
             PartitionActor actor = actors.computeIfAbsent(
                     partition.id(),
                     id -> new PartitionActor(
-                            queue, partition, shared, effects, parts.metrics(), parts.observer(), parts.nowMs(), random));
+                            queue,
+                            partition,
+                            shared,
+                            effects,
+                            parts.metrics(),
+                            parts.observer(),
+                            parts.nowMs(),
+                            random));
             actor.handle(event);
             if (view.answers()) {
                 actor.sourceAnswers();

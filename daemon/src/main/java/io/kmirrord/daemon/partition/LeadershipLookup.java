@@ -56,7 +56,8 @@ final class LeadershipLookup {
         partitions.forEach(partition -> where.addAll(where(partition)));
         return parts.bridge()
                 .send(new Request.Describe(ids), Response.Description.class)
-                .thenCompose(description -> parts.topic().readToEnd(where, view -> join(partitions, view, description)));
+                .thenCompose(
+                        description -> parts.topic().readToEnd(where, view -> join(partitions, view, description)));
     }
 
     /** Partitions of the state topic that hold what is known of a partition. */
@@ -74,7 +75,8 @@ final class LeadershipLookup {
             Fence fence = description.fences().get(partition.id().topicId());
             Recorded recorded = view.partition(partition.id()).orElse(null);
             if (fence == null || fence.mirror().equals(partition.id().mirror())) {
-                FenceSeen seen = fence == null ? null : seen(fence, partition.id().partition());
+                FenceSeen seen =
+                        fence == null ? null : seen(fence, partition.id().partition());
                 found.put(partition, new Found(desired, recorded, seen, false));
             } else {
                 boolean newer = desired == null || fence.generation() >= desired.generation();

@@ -82,7 +82,8 @@ final class MirrorSource {
             SourceView view = SourceViews.once(answer);
             SourceTopic topic = view.topics().get(partition.topic());
             if (topic == null) {
-                throw new CompletionException(missing(partition, view.unavailable().get(partition.topic())));
+                throw new CompletionException(
+                        missing(partition, view.unavailable().get(partition.topic())));
             }
             if (!topic.id().equals(partition.id().topicId())) {
                 throw new CompletionException(new EffectFailure(

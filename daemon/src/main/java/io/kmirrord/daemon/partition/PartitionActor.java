@@ -195,7 +195,8 @@ final class PartitionActor {
                     : null;
             reportedMs = 0;
             copy = all.start(
-                    new CopyRunner.Target(partition.ref(id), partition.bridgeId(), partition.topic(), id.leaderEpoch(), cluster),
+                    new CopyRunner.Target(
+                            partition.ref(id), partition.bridgeId(), partition.topic(), id.leaderEpoch(), cluster),
                     this::tombstonesMayBeGone,
                     report -> reported(start, report));
             return Optional.empty();

@@ -95,8 +95,8 @@ final class SourceEffects {
             throw new CompletionException(new EffectFailure(missing.code(), missing.detail()));
         }
         if (atSource.leaderId() < 0) {
-            throw new CompletionException(
-                    new EffectFailure(FailureCode.SOURCE_UNREACHABLE, "the source has no leader for " + name(partition)));
+            throw new CompletionException(new EffectFailure(
+                    FailureCode.SOURCE_UNREACHABLE, "the source has no leader for " + name(partition)));
         }
         return atSource;
     }
@@ -113,8 +113,8 @@ final class SourceEffects {
             if (listed != null && !BatchRange.isOffset(listed.offset())) {
                 throw new CompletionException(new EffectFailure(
                         FailureCode.CORRUPT_DATA,
-                        "the source reports " + listed.offset() + " as the " + what + " of " + name + "; accepted: 0 to "
-                                + BatchRange.MOST_OFFSET));
+                        "the source reports " + listed.offset() + " as the " + what + " of " + name
+                                + "; accepted: 0 to " + BatchRange.MOST_OFFSET));
             }
             return listed == null ? -1 : listed.offset();
         });
@@ -151,8 +151,8 @@ final class SourceEffects {
 
     CompletableFuture<Event> epochEnd(MirrorPartition partition, Effect.AskSourceEpoch effect) {
         return source(partition)
-                .thenCompose(
-                        source -> source.topic(partition).thenCompose(topic -> epochEnd(source, topic, partition, effect)));
+                .thenCompose(source ->
+                        source.topic(partition).thenCompose(topic -> epochEnd(source, topic, partition, effect)));
     }
 
     private static CompletableFuture<Event> epochEnd(
@@ -194,7 +194,8 @@ final class SourceEffects {
 
     /** The last local batch against the source's at the same offset (hazards.md#diverged-log-end). */
     CompletableFuture<LastBatch> lastBatch(MirrorPartition partition) {
-        return local.describe(partition.bridgeId()).thenCompose(log -> compareAt(partition, log, log.logEndOffset() - 1));
+        return local.describe(partition.bridgeId())
+                .thenCompose(log -> compareAt(partition, log, log.logEndOffset() - 1));
     }
 
     /**
@@ -211,7 +212,8 @@ final class SourceEffects {
                     int epoch = partition(topic, partition).epoch();
                     return earliest(source, name(partition), epoch)
                             .thenCompose(start -> local.describe(partition.bridgeId())
-                                    .thenCompose(log -> compareAt(partition, log, Math.max(start, log.logStartOffset()))))
+                                    .thenCompose(
+                                            log -> compareAt(partition, log, Math.max(start, log.logStartOffset()))))
                             .thenAccept(SourceEffects::requireSame);
                 }));
     }
@@ -243,7 +245,8 @@ final class SourceEffects {
     private CompletableFuture<LastBatch> compare(
             MirrorPartition partition, long offset, BatchHeader ours, boolean compacted) {
         return source(partition)
-                .thenCompose(source -> source.topic(partition).thenCompose(topic -> source.batchAt(partition, topic, offset)))
+                .thenCompose(source ->
+                        source.topic(partition).thenCompose(topic -> source.batchAt(partition, topic, offset)))
                 .thenApply(theirs -> new LastBatch(
                         theirs.map(batch -> LastBatch.compare(ours, batch, compacted))
                                 .orElse(Tail.ABSENT),

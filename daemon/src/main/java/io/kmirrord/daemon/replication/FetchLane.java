@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication;
 
-import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.shard.CpuShare;
+import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;

@@ -378,8 +378,8 @@ public final class MirrorCopies implements AutoCloseable {
 
         @Override
         public void failed(WireException problem) {
-            runner.handle(
-                    new CopyEvent.SourceFailed(attempt, PartitionFailures.code(problem), String.valueOf(problem.getMessage())));
+            runner.handle(new CopyEvent.SourceFailed(
+                    attempt, PartitionFailures.code(problem), String.valueOf(problem.getMessage())));
         }
     }
 }

@@ -115,7 +115,8 @@ public final class AdminSource implements SourceAdmin {
             Map<TopicPartition, CompletableFuture<List<String>>> answers = new TreeMap<>(
                     java.util.Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
             partitions.forEach(partition -> answers.put(
-                    partition, Answers.future(requested.partitionResult(partition)).handle((state, problem) -> {
+                    partition,
+                    Answers.future(requested.partitionResult(partition)).handle((state, problem) -> {
                         // This only adds detail, so a broker that denies the request or is too old for it is skipped.
                         return problem == null ? writers(state.activeProducers(), sinceMs) : List.of();
                     })));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source;
 
-import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.shard.CpuShare;
+import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.TopicSelection;
@@ -173,7 +173,11 @@ public final class SourceWatcher {
         }
         if (problem instanceof WireException wire && isFinal(wire)) {
             view = new SourceView(
-                    view.topics(), view.unavailable(), view.denied(), PartitionFailures.ofSource(wire), view.clusterId());
+                    view.topics(),
+                    view.unavailable(),
+                    view.denied(),
+                    PartitionFailures.ofSource(wire),
+                    view.clusterId());
         }
     }
 

@@ -84,7 +84,8 @@ final class PartitionCheck implements PartitionRun.Host {
     }
 
     private @Nullable VerifyPass compare() throws InterruptedException {
-        TopicPartition name = new TopicPartition(partition.topic(), partition.id().partition());
+        TopicPartition name =
+                new TopicPartition(partition.topic(), partition.id().partition());
         String refusal = connections.refusal(partition.topic());
         if (refusal != null) {
             throw new WireException(ErrorCategory.FATAL, refusal, null);

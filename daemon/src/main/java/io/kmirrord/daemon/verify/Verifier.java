@@ -120,9 +120,12 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
         List<ActorStatus> copied = Connections.await(parts.copied().get());
         Map<String, List<VerifyPlan.Due>> due = Connections.await(parts.topic()
                         .readToEnd(view -> VerifyPlan.due(
-                                view, copied.stream().map(ActorStatus::partition).toList(), nowMs)))
+                                view,
+                                copied.stream().map(ActorStatus::partition).toList(),
+                                nowMs)))
                 .stream()
-                .collect(Collectors.groupingBy(one -> one.partition().id().mirror(), TreeMap::new, Collectors.toList()));
+                .collect(
+                        Collectors.groupingBy(one -> one.partition().id().mirror(), TreeMap::new, Collectors.toList()));
         long end = System.nanoTime() + ROUND.toNanos();
         for (Map.Entry<String, List<VerifyPlan.Due>> mirror : due.entrySet()) {
             compare(mirror.getKey(), mirror.getValue(), end);

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
-import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
-
 import io.kmirrord.daemon.controller.ControllerCalls;
+import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.fake.FakeAccounts;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeBridge;

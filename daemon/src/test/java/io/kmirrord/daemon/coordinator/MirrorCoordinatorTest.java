@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
-import io.kmirrord.daemon.coordinator.watch.Unowned;
-
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.BridgeException;
@@ -13,6 +9,8 @@ import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.daemon.controller.Undrained;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.watch.Unowned;
 import io.kmirrord.daemon.fake.FakeConfigs;
 import io.kmirrord.daemon.fake.FakeController;
 import io.kmirrord.daemon.fake.FakeDestination;
@@ -218,7 +216,8 @@ final class MirrorCoordinatorTest {
     }
 
     @Test
-    @DisplayName("Producer id collision: nothing is written before producer ids are reserved and every broker is drained")
+    @DisplayName(
+            "Producer id collision: nothing is written before producer ids are reserved and every broker is drained")
     void producerIdsComeFirst() {
         lead();
         start("s1", 7, "a");
@@ -390,8 +389,8 @@ final class MirrorCoordinatorTest {
     void aDeadDaemonIsNoticedAndItsLeadershipsMove() {
         states.desired("m", "a", A, 7, 0, Desired.MIRRORING);
         states.state("m", "a", A, 0, 7, StateName.MIRRORING);
-        destination.topic(
-                new DestinationAccess.Topic("a", A, List.of(new DestinationAccess.Partition(0, 2, List.of(2, 1), List.of(1, 2)))));
+        destination.topic(new DestinationAccess.Topic(
+                "a", A, List.of(new DestinationAccess.Partition(0, 2, List.of(2, 1), List.of(1, 2)))));
         destination.topic(new DestinationAccess.Topic(
                 "__mirror_state",
                 new UUID(7, 7),

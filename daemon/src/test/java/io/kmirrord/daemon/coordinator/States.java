@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator;
 
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.RecordedStates;
 import io.kmirrord.statemachine.Desired;

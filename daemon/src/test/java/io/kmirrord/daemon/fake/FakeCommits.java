@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupCommits;
 import io.kmirrord.daemon.sync.groups.GroupList;
-import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.UnfitCommitException;
 import java.util.ArrayList;
 import java.util.HashMap;

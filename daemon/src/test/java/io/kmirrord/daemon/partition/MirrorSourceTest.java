@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class MirrorSourceTest {
-    private static final MirrorPartition PARTITION = new MirrorPartition(new PartitionId("m", new UUID(1, 2), 0), "orders");
+    private static final MirrorPartition PARTITION =
+            new MirrorPartition(new PartitionId("m", new UUID(1, 2), 0), "orders");
 
     private final FakeSource client = new FakeSource();
     private final MirrorSource source = new MirrorSource(

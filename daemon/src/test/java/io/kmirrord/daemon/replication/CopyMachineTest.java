@@ -220,7 +220,8 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("Corrupt leader epoch: a batch epoch that metadata does not confirm is fetched again, then ENDED, and raises nothing")
+    @DisplayName(
+            "Corrupt leader epoch: a batch epoch that metadata does not confirm is fetched again, then ENDED, and raises nothing")
     void anUnconfirmedBatchEpochIsCorruption() {
         for (int round = 1; round <= 3; round++) {
             if (round > 1) {
@@ -258,7 +259,8 @@ final class CopyMachineTest {
     }
 
     @Test
-    @DisplayName("Source data loss: a source that was emptied, and maybe written to again, has lost data: no election does that")
+    @DisplayName(
+            "Source data loss: a source that was emptied, and maybe written to again, has lost data: no election does that")
     void aSourceThatHoldsNothingOfTheCopyLostIt() {
         reportSource(SOURCE);
         begun(20, 100, 100, 4);

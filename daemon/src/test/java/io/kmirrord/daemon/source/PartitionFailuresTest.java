@@ -48,7 +48,8 @@ final class PartitionFailuresTest {
 
     @Test
     void aCutInsideABatchIsAnotherLog() {
-        assertThat(PartitionFailures.ofBridge(ErrorCode.NOT_BATCH_BOUNDARY, "inside 0").code())
+        assertThat(PartitionFailures.ofBridge(ErrorCode.NOT_BATCH_BOUNDARY, "inside 0")
+                        .code())
                 .isEqualTo(FailureCode.TAIL_DIFFERS);
     }
 
@@ -63,7 +64,8 @@ final class PartitionFailuresTest {
     @Test
     void theWordsOfAnErrorDecideNothing() {
         WireException denied = new WireException(Errors.CLUSTER_AUTHORIZATION_FAILED, "METADATA of the cluster");
-        assertThat(PartitionFailures.of(new CompletionException(denied)).code()).isEqualTo(FailureCode.SOURCE_UNAUTHORIZED);
+        assertThat(PartitionFailures.of(new CompletionException(denied)).code())
+                .isEqualTo(FailureCode.SOURCE_UNAUTHORIZED);
         assertThat(PartitionFailures.of(WireException.found(Errors.INCONSISTENT_CLUSTER_ID, "another one")))
                 .isEqualTo(new Failure(FailureCode.SOURCE_OTHER_CLUSTER, "another one"));
     }

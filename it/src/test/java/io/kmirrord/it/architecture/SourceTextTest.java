@@ -72,12 +72,16 @@ final class SourceTextTest {
                 .toList();
         String code = String.join("\n", SOURCES.values());
         assertThat(find("hazards\\.md#([a-z-]+)", code)).isNotEmpty().isSubsetOf(anchors);
-        assertThat(find("(\\([CFRN]\\d+[ab]?\\))", code)).as("codes instead of headings").isEmpty();
+        assertThat(find("(\\([CFRN]\\d+[ab]?\\))", code))
+                .as("codes instead of headings")
+                .isEmpty();
     }
 
     @Test
     void eachHazardNamesTestsThatExist() throws IOException {
-        List<String> files = SOURCES.keySet().stream().map(path -> path.getFileName().toString()).toList();
+        List<String> files = SOURCES.keySet().stream()
+                .map(path -> path.getFileName().toString())
+                .toList();
         assertThat(Files.readString(HAZARDS).split("\n### "))
                 .allSatisfy(hazard -> assertThat(find("\\b([A-Z][a-z]\\w+(Test|IT))\\b", hazard))
                         .isNotEmpty()

@@ -143,7 +143,8 @@ class TopicConfigsIT {
 
     @Test
     @Tag("long")
-    @DisplayName("Source data loss: what lets the copy keep less waits, is told, and is not applied once it is taken back")
+    @DisplayName(
+            "Source data loss: what lets the copy keep less waits, is told, and is not applied once it is taken back")
     void aShorterRetentionWaits() {
         mirrored("shrinks", Map.of("retention.ms", DAY));
         mirrored("mistaken", Map.of("cleanup.policy", "compact"));

@@ -78,7 +78,8 @@ final class SettingsTablesTest {
                 written.put(key, value);
             }
         });
-        assertThat(ServerConfig.parse(written, OperationSettings.KEYS)).isEqualTo(ServerConfig.parse(Map.of(), Set.of()));
+        assertThat(ServerConfig.parse(written, OperationSettings.KEYS))
+                .isEqualTo(ServerConfig.parse(Map.of(), Set.of()));
         assertThat(OperationSettings.of(written)).isEqualTo(OperationSettings.DEFAULT);
     }
 

@@ -72,7 +72,8 @@ class FailbackIT {
 
     @Test
     @Tag("long")
-    @DisplayName("Full copy after a drill: a drill costs its tail: what was written here meanwhile, and what the source wrote")
+    @DisplayName(
+            "Full copy after a drill: a drill costs its tail: what was written here meanwhile, and what the source wrote")
     void aDrill() throws Exception {
         Pair.Way way = pair.forth();
         Records.create(way.source(), "drill", PARTITIONS, 3);
@@ -116,7 +117,8 @@ class FailbackIT {
     }
 
     @Test
-    @DisplayName("Stale group offsets: after a cut no group is beyond it, and none skips what was written here after the next stop")
+    @DisplayName(
+            "Stale group offsets: after a cut no group is beyond it, and none skips what was written here after the next stop")
     @Tag("long")
     void groupsAreClampedToTheCut() throws Exception {
         TopicPartition partition = new TopicPartition("grouped", 0);

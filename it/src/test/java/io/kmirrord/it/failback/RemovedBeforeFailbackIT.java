@@ -220,7 +220,8 @@ class RemovedBeforeFailbackIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    @DisplayName("Cut after compaction: keys that a cleaner removed below the cut come back, by a full copy that needs consent")
+    @DisplayName(
+            "Cut after compaction: keys that a cleaner removed below the cut come back, by a full copy that needs consent")
     void aCleanerPassedTheCut(int replicas) throws Exception {
         TopicPartition partition = compacted("cleaned-" + replicas, replicas, Map.of());
         int end = KEYS + writeTailOfA(partition);

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.daemon.sync.groups.AdminGroups;
+import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.ProducerCommits;
-import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.UnfitCommitException;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;

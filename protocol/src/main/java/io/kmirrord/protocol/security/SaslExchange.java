@@ -112,7 +112,8 @@ final class SaslExchange {
         int requested = new ScramMessages.ServerFirstMessage(serverFirst).iterations();
         int most = ScramMechanism.forMechanismName(mechanism).maxIterations();
         if (requested > most) {
-            throw new SaslException("the broker asks for " + requested + " SCRAM iterations; accepted: at most " + most);
+            throw new SaslException(
+                    "the broker asks for " + requested + " SCRAM iterations; accepted: at most " + most);
         }
     }
 

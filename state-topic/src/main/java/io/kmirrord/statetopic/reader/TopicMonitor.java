@@ -80,8 +80,10 @@ final class TopicMonitor {
     private CompletableFuture<Map<Integer, Long>> offsets(Set<Integer> partitions, OffsetSpec spec) {
         Map<Integer, Long> offsets = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(listOffsets(partitions, spec, checkTimeoutMs).entrySet().stream()
-                        .map(requested -> requested.getValue()
-                                .handle((offset, error) -> error == null ? offsets.put(requested.getKey(), offset) : null))
+                        .map(requested -> requested
+                                .getValue()
+                                .handle((offset, error) ->
+                                        error == null ? offsets.put(requested.getKey(), offset) : null))
                         .toArray(CompletableFuture[]::new))
                 .thenApply(done -> Map.copyOf(offsets));
     }
@@ -90,7 +92,10 @@ final class TopicMonitor {
     Map<Integer, CompletableFuture<Long>> listOffsets(Collection<Integer> partitions, OffsetSpec spec) {
         int timeoutMs = Math.toIntExact(config.timeout().toMillis());
         return new OffsetLookup(
-                        requested -> listOffsets(requested, spec, timeoutMs), partitions, Deadline.in(config.timeout()), PAUSE)
+                        requested -> listOffsets(requested, spec, timeoutMs),
+                        partitions,
+                        Deadline.in(config.timeout()),
+                        PAUSE)
                 .ask();
     }
 

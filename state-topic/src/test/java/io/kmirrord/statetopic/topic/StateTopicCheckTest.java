@@ -26,9 +26,11 @@ final class StateTopicCheckTest {
     @Test
     void whatWeCreateHasNothingWrong() {
         for (int registered = 1; registered < 6; registered++) {
-            assertThat(StateTopicCheck.ofState(asCreated(registered), registered).refusal())
+            assertThat(StateTopicCheck.ofState(asCreated(registered), registered)
+                            .refusal())
                     .isEmpty();
-            assertThat(StateTopicCheck.ofState(asCreated(registered), registered).warnings())
+            assertThat(StateTopicCheck.ofState(asCreated(registered), registered)
+                            .warnings())
                     .isEmpty();
         }
     }

@@ -90,7 +90,8 @@ final class DaemonDeliveryTest {
 
     private static PendingWrite write(int partition, String key) {
         byte[] bytes = key.getBytes(java.nio.charset.StandardCharsets.UTF_8);
-        return new PendingWrite(List.of(new ProducerRecord<>(TOPIC, partition, bytes, bytes)), new CompletableFuture<>());
+        return new PendingWrite(
+                List.of(new ProducerRecord<>(TOPIC, partition, bytes, bytes)), new CompletableFuture<>());
     }
 
     private static List<String> keys(MockProducer<byte[], byte[]> producer) {

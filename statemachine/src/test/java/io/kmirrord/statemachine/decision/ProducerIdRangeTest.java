@@ -133,7 +133,8 @@ final class ProducerIdRangeTest {
     }
 
     @Test
-    @DisplayName("Producer id collision: A and B never end in one slot, in whatever order they mirror, with third clusters in between")
+    @DisplayName(
+            "Producer id collision: A and B never end in one slot, in whatever order they mirror, with third clusters in between")
     void pairsAreDisjoint() {
         SplittableRandom random = new SplittableRandom(11);
         Tie tie = tie();

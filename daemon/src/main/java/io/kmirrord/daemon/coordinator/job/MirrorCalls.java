@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;

@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

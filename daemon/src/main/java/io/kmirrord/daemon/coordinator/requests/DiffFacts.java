@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.configs.ConfigPlan;

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import io.kmirrord.daemon.coordinator.topics.StartScope;
-
-import io.kmirrord.daemon.coordinator.job.SourceTopics;
-
-import io.kmirrord.daemon.coordinator.job.NameList;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
+import io.kmirrord.daemon.coordinator.job.NameList;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.acls.AclSync;
@@ -67,8 +63,7 @@ public record DiffJob(
         calls.answer(
                 key,
                 facts == null
-                        ? DiffOutcome.refused(
-                                "NO_MIRROR", "mirror '" + calls.mirror() + "' does not exist any more")
+                        ? DiffOutcome.refused("NO_MIRROR", "mirror '" + calls.mirror() + "' does not exist any more")
                         : compare(facts, limit));
     }
 

@@ -16,9 +16,14 @@ final class DiffOutcome {
 
     /** @param details of {@link io.kmirrord.statemachine.codec.DiffCodec} */
     static Outcome done(DiffAnswer found, Map<String, String> details) {
-        long unintended = found.differences().stream().filter(one -> !one.intended()).count();
+        long unintended =
+                found.differences().stream().filter(one -> !one.intended()).count();
         return new Outcome(
-                true, unintended + " differences, " + found.unread().size() + " parts could not be read", -1, 0, details);
+                true,
+                unintended + " differences, " + found.unread().size() + " parts could not be read",
+                -1,
+                0,
+                details);
     }
 
     /**

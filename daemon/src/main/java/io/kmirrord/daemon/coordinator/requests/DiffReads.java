@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PartitionMaps;

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import io.kmirrord.daemon.coordinator.job.SourceTopics;
-
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceTopic;
@@ -57,7 +54,8 @@ public final class Promotion {
     private PromotionReport.Waiting waiting = PromotionReport.Waiting.NOTHING_KNOWN;
 
     /** @param groups the syncs of group offsets */
-    public Promotion(MirrorCalls calls, List<Rounds> groups, RecordKey.Request key, RecordValue.PromoteRequest request) {
+    public Promotion(
+            MirrorCalls calls, List<Rounds> groups, RecordKey.Request key, RecordValue.PromoteRequest request) {
         this.calls = calls;
         this.groups = groups;
         this.key = key;

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import io.kmirrord.daemon.coordinator.job.NameList;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
+import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
-
-import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.Rounds;
+import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.job.NameList;
-
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.NameList;
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
 import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;

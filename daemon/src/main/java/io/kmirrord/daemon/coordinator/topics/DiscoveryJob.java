@@ -1,21 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.SourceTopics;
-
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
-import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.ReportWriter;
+import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -34,7 +29,6 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class DiscoveryJob {
     /** What could not be done is tried again after that, then after waits that double up to the interval. */
     private static final Duration SOONEST = Duration.ofSeconds(1);
-
 
     private final MirrorCalls calls;
     private final Claims claims;

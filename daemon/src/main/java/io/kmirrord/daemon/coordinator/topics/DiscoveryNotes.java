@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.Refusal;
-
 import io.kmirrord.statemachine.view.RecordValue.Skipped;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.job.NodeCheck;
-
-import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.job.NodeCheck;
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;

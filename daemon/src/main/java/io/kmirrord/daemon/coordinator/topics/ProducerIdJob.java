@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.controller.DrainReport;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.decision.ProducerIdRange;
 import java.time.Duration;

@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.Refusal;
-
 import java.util.Map;
 
 /** Ends a job with a reason that is reported to the operator. */

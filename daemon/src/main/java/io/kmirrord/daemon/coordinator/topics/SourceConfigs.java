@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;

@@ -1,16 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.SourceTopics;
-
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.job.NameList;
-
-import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.job.NameList;
+import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.SourceSettings;

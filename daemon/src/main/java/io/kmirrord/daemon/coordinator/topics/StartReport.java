@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
 import io.kmirrord.daemon.coordinator.job.NameList;
-
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.LinkedHashMap;

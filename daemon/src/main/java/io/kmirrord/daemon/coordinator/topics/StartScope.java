@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.SourceTopics;
-
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
+import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.RecordValue;

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import io.kmirrord.bridge.wire.TopicIds;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
@@ -26,7 +24,8 @@ final class TopicCheck {
      * @param there the topic of that name at the destination, null if there is none
      * @return null if nothing speaks against it
      */
-    static @Nullable Refusal of(SourceTopic topic, @Nullable String elsewhere, DestinationAccess.@Nullable Topic there) {
+    static @Nullable Refusal of(
+            SourceTopic topic, @Nullable String elsewhere, DestinationAccess.@Nullable Topic there) {
         String name = "topic '" + topic.name() + "'";
         if (elsewhere != null) {
             return new Refusal(

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.decision.EpochBlocks;

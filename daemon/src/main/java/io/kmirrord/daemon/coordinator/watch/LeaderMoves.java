@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

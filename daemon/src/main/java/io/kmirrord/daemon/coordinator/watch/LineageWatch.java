@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.LogStarts;

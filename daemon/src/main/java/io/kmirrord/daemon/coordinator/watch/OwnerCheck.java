@@ -2,9 +2,7 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
-
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import io.kmirrord.statemachine.PartitionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +90,10 @@ final class OwnerCheck {
     }
 
     private static Unowned found(
-            WatchFacts.WatchedTopic watched, DestinationAccess.Partition partition, Unowned.Reason reason, String text) {
+            WatchFacts.WatchedTopic watched,
+            DestinationAccess.Partition partition,
+            Unowned.Reason reason,
+            String text) {
         return new Unowned(watched.mirror(), watched.topic(), partition.number(), reason, text);
     }
 }

@@ -2,9 +2,8 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
-import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.shard.CpuShare;
+import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.view.RecordKey;

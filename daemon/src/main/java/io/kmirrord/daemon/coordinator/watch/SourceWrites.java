@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.groups.LogStarts;
@@ -103,7 +102,8 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
     /** Partitions with younger records than the stop, by topic. */
     private static Map<String, Set<Integer>> written(SourceAdmin source, Facts facts) {
         Map<Long, CompletableFuture<LogStarts>> requested = new HashMap<>();
-        facts.ends().forEach((since, ends) -> requested.put(since, source.groups().logStarts(ends.keySet(), since)));
+        facts.ends()
+                .forEach((since, ends) -> requested.put(since, source.groups().logStarts(ends.keySet(), since)));
         Map<String, Set<Integer>> written = new TreeMap<>();
         facts.ends().forEach((since, ends) -> add(written, await(() -> requested.get(since)), ends));
         return written;

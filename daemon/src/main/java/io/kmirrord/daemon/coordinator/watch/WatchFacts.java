@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
-
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
-
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
+import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
-
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.monitoring.report;
 
 import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.daemon.replication.Progress;
-import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.shard.CpuShare;
+import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;

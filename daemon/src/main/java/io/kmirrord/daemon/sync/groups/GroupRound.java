@@ -130,9 +130,7 @@ record GroupRound(
                 } else if (state != StateName.MIRRORING) {
                     planner.notMirroring(partition, state);
                 } else if (isLeft(pair, starts)) {
-                    planner.outcome(
-                            pair,
-                            outcome(pair, isActive(group) ? OffsetOwner.UNKNOWN : OffsetOwner.SOURCE));
+                    planner.outcome(pair, outcome(pair, isActive(group) ? OffsetOwner.UNKNOWN : OffsetOwner.SOURCE));
                 } else if (range != null && !kept.failed().containsKey(partition)) {
                     decide(planner, pair, reached(pair.partition(), range, kept), memory);
                 }
@@ -204,8 +202,7 @@ record GroupRound(
                     planner.outcome(pair, outcome(pair, OffsetOwner.SOURCE));
                 }
             }
-            case NOT_AT_SOURCE, NOT_MIRRORING, WITHIN_LOG ->
-                planner.outcome(pair, outcome(pair, OffsetOwner.UNKNOWN));
+            case NOT_AT_SOURCE, NOT_MIRRORING, WITHIN_LOG -> planner.outcome(pair, outcome(pair, OffsetOwner.UNKNOWN));
         }
     }
 

@@ -83,7 +83,8 @@ public final class GroupSync implements AutoCloseable {
      *
      * @param round null if there was nothing to follow
      */
-    private record Ended(GroupFacts facts, @Nullable GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {}
+    private record Ended(
+            GroupFacts facts, @Nullable GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {}
 
     public GroupSync(Parts parts) {
         this.parts = parts;

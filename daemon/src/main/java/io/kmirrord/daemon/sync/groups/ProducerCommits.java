@@ -77,7 +77,8 @@ public final class ProducerCommits implements GroupCommits {
     }
 
     @Override
-    public CompletableFuture<Map<String, CommitRefusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
+    public CompletableFuture<Map<String, CommitRefusal>> commit(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
         return CompletableFuture.supplyAsync(() -> commitAll(commits), thread);
     }
 

@@ -43,7 +43,8 @@ public final class ShareCommits implements GroupCommits {
     }
 
     @Override
-    public CompletableFuture<Map<String, CommitRefusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
+    public CompletableFuture<Map<String, CommitRefusal>> commit(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
         Map<String, CommitRefusal> refused = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> all = new ArrayList<>();
         commits.forEach((group, offsets) -> {

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.sync.acls.AclRefusal;

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;

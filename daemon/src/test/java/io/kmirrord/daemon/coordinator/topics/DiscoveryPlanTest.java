@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.States;
-
-import io.kmirrord.daemon.coordinator.job.SourceTopics;
-
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.coordinator.States;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.fake.FakeDestination;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.FakeTopics;
@@ -110,7 +106,8 @@ final class DiscoveryPlanTest {
     }
 
     @Test
-    @DisplayName("Manual changes: a topic that lived and was deleted at the destination is reported and never created again")
+    @DisplayName(
+            "Manual changes: a topic that lived and was deleted at the destination is reported and never created again")
     void neverCreatedAgain() {
         destination.delete("a");
         DiscoveryPlan before = plan();

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;

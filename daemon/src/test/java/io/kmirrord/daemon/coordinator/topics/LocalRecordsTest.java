@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;

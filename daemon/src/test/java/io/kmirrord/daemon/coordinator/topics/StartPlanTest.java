@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.States;
-
-import io.kmirrord.daemon.coordinator.job.SourceTopics;
-
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.daemon.coordinator.States;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.FakeTopics;
 import io.kmirrord.daemon.source.SourceTopic;

@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import io.kmirrord.daemon.coordinator.States;
-
-import io.kmirrord.daemon.coordinator.job.Refusal;
-
-import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
-
-import io.kmirrord.daemon.coordinator.job.NodeCheck;
-
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.kmirrord.daemon.coordinator.States;
+import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.NodeCheck;
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.watch.Unowned.Reason;
 import io.kmirrord.daemon.fake.FakeDestination;
 import io.kmirrord.daemon.fake.FakeStateTopic;
@@ -43,8 +38,9 @@ final class OwnerCheckTest {
 
     private List<Unowned> check(Map<Integer, NodeHealth> health, DestinationAccess.Partition... partitions) {
         WatchFacts facts = topic.ask(view -> WatchFacts.read(view, Set.of("m"), Set.of()));
-        Map<String, DestinationAccess.Topic> there =
-                partitions.length == 0 ? Map.of() : Map.of("a", new DestinationAccess.Topic("a", A, List.of(partitions)));
+        Map<String, DestinationAccess.Topic> there = partitions.length == 0
+                ? Map.of()
+                : Map.of("a", new DestinationAccess.Topic("a", A, List.of(partitions)));
         return OwnerCheck.of(facts, there, node -> health.getOrDefault(node, LIVE));
     }
 
@@ -109,7 +105,8 @@ final class OwnerCheckTest {
         WatchFacts.WatchedTopic watched = facts.watched().get(0);
         assertThat(facts.isSettled(watched, new DestinationAccess.Topic("a", A, List.of(partition(0, 1)))))
                 .isTrue();
-        assertThat(facts.isSettled(watched, new DestinationAccess.Topic("a", A, List.of(partition(0, 1), partition(1, 1)))))
+        assertThat(facts.isSettled(
+                        watched, new DestinationAccess.Topic("a", A, List.of(partition(0, 1), partition(1, 1)))))
                 .isFalse();
         assertThat(facts.isSettled(watched, null)).as("deleted").isTrue();
         WatchFacts later = topic.ask(view -> WatchFacts.read(view, Set.of("m"), Set.of(watched)));
@@ -166,8 +163,8 @@ final class OwnerCheckTest {
         assertThat(NodeCheck.of(nodes, node -> LIVE)).isInstanceOf(NodeCheck.Fine.class);
         assertThat(NodeCheck.of(nodes, node -> new NodeHealth(NodeHealth.Kind.UNKNOWN, -1)))
                 .isInstanceOf(NodeCheck.NotYet.class);
-        DestinationAccess.Nodes unguarded =
-                new DestinationAccess.Nodes(nodes.addresses(), nodes.controllers(), Map.of(101, "no storage bridge answers"));
+        DestinationAccess.Nodes unguarded = new DestinationAccess.Nodes(
+                nodes.addresses(), nodes.controllers(), Map.of(101, "no storage bridge answers"));
         NodeCheck missing =
                 NodeCheck.of(unguarded, node -> node == 2 ? LIVE : new NodeHealth(NodeHealth.Kind.SILENT, 20_000));
         assertThat(missing).isInstanceOf(NodeCheck.Missing.class);

@@ -80,7 +80,8 @@ final class HealthChecksTest {
                         HEALTHY,
                         Map.of()),
                 Duration.ZERO);
-        assertThat(HealthChecks.notes(reading)).containsExactly("the source of mirror 'west' has not answered for 95 s");
+        assertThat(HealthChecks.notes(reading))
+                .containsExactly("the source of mirror 'west' has not answered for 95 s");
         assertThat(HealthChecks.readiness(reading)).isEmpty();
     }
 
@@ -121,7 +122,8 @@ final class HealthChecksTest {
     @Test
     void aClosedQueueIsNoReasonToRestart() {
         QueueProbe closed = new QueueProbe("q", event -> false);
-        assertThat(HealthChecks.liveness(List.of(closed), Duration.ofSeconds(30))).isEmpty();
+        assertThat(HealthChecks.liveness(List.of(closed), Duration.ofSeconds(30)))
+                .isEmpty();
     }
 
     private static void awaitRelease(CountDownLatch release) {

@@ -182,7 +182,8 @@ final class ConfigPlanTest {
     }
 
     @Test
-    @DisplayName("Source data loss: less retention waits until the source has held it for the delay, also over a change of owner")
+    @DisplayName(
+            "Source data loss: less retention waits until the source has held it for the delay, also over a change of owner")
     void shrinkingWaits() {
         source = Map.of("retention.ms", "1000");
         here = Map.of("retention.ms", "604800000");

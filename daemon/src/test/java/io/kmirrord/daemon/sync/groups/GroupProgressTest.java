@@ -51,7 +51,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a group that may never be read here lets no other go back, and no cut be followed again")
+    @DisplayName(
+            "Stale group offsets: a group that may never be read here lets no other go back, and no cut be followed again")
     void aGroupThatMayNotBeReadHoldsUpNoOther() {
         site.source.commit("g", A0, at(50, 3));
         site.source.commit("secret", A0, at(50, 3));
@@ -112,7 +113,8 @@ final class GroupProgressTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a cut stays open for groups that have members or were refused, and for them alone")
+    @DisplayName(
+            "Stale group offsets: a cut stays open for groups that have members or were refused, and for them alone")
     void aCutIsOwedByThoseThatCouldNotBeClamped() {
         site.source.commit("g", A0, at(50, 3));
         round();

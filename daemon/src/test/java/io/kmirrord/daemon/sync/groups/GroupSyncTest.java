@@ -176,7 +176,8 @@ final class GroupSyncTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: the first round of a generation takes groups back, whoever coordinates the mirror then")
+    @DisplayName(
+            "Stale group offsets: the first round of a generation takes groups back, whoever coordinates the mirror then")
     void theFirstRoundOfAGenerationTakesGroupsBack() {
         site.source.commit("g", A0, at(50, 3));
         round();

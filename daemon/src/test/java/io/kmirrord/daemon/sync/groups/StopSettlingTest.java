@@ -112,7 +112,8 @@ final class StopSettlingTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a group or a log that cannot be read for a moment is waited for, and the others do not wait")
+    @DisplayName(
+            "Stale group offsets: a group or a log that cannot be read for a moment is waited for, and the others do not wait")
     void whatCannotBeReadIsTriedAgain() {
         site.here.commit("late", A0, at(120, 3));
         site.here.commit("g", A0, at(120, 3));

@@ -27,7 +27,8 @@ final class FenceCoverageIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("Unknown fence: creation, added partitions, a broker that never heard of the topic, leader changes, kill -9")
+    @DisplayName(
+            "Unknown fence: creation, added partitions, a broker that never heard of the topic, leader changes, kill -9")
     void noRecordOfAClientLands() throws Exception {
         BridgeCluster cluster =
                 BridgeCluster.start(CLUSTERS, "three", KafkaCluster.builder().brokers(3));

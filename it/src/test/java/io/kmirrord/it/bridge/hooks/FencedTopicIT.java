@@ -125,7 +125,8 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName("Markers at a fence: markers of a transaction begun before the fence: appended while PREPARING, swallowed later")
+    @DisplayName(
+            "Markers at a fence: markers of a transaction begun before the fence: appended while PREPARING, swallowed later")
     void markersByPhase() throws Exception {
         for (Phase phase : new Phase[] {Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING}) {
             String topic = "marker-" + phase;
@@ -157,7 +158,8 @@ final class FencedTopicIT {
     }
 
     @Test
-    @DisplayName("Producers during a stop: while a stop is under way producers wait, and see nothing once the partition opens")
+    @DisplayName(
+            "Producers during a stop: while a stop is under way producers wait, and see nothing once the partition opens")
     void aStopUnderWayIsRetriedUnseen() throws Exception {
         UUID id = Fences.create(cluster, "stopping", 1, 3);
         Fences.put(cluster, id, Fences.in(Phase.STOPPING));

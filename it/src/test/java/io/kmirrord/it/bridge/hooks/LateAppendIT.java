@@ -32,7 +32,8 @@ final class LateAppendIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("Late client append: a send that waits for its transaction coordinator while the fence comes does not land")
+    @DisplayName(
+            "Late client append: a send that waits for its transaction coordinator while the fence comes does not land")
     void theFenceIsABarrier() throws Exception {
         // The coordinator is a broker of its own: pausing it stops neither the controller nor the leader.
         BridgeCluster cluster = BridgeCluster.start(

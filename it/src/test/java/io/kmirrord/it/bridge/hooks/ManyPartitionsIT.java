@@ -50,14 +50,16 @@ final class ManyPartitionsIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("Late client append: 2400 partitions are fenced in one go: none takes a record once the view is there, others go on")
+    @DisplayName(
+            "Late client append: 2400 partitions are fenced in one go: none takes a record once the view is there, others go on")
     void manyFencesChangeAtOnce() throws Exception {
         changeAtOnce(3, 800, 768);
     }
 
     @Test
     @Tag("long")
-    @DisplayName("Late client append: 10,000 partitions of one image: none takes a record once the view is there, others go on")
+    @DisplayName(
+            "Late client append: 10,000 partitions of one image: none takes a record once the view is there, others go on")
     void tenThousandFencesChangeInOneImage() throws Exception {
         changeAtOnce(1, 10_000, 1536);
     }

@@ -26,7 +26,8 @@ final class ProducerResetIT {
     private static final long LOCAL_PID = 7_000_001;
 
     @Test
-    @DisplayName("Mirrored producer state: no new record is taken for a repetition of a mirrored one, no repetition for a new one")
+    @DisplayName(
+            "Mirrored producer state: no new record is taken for a repetition of a mirrored one, no repetition for a new one")
     void holdsOnEveryLeader() throws Exception {
         forget("4.4.0");
     }

@@ -65,7 +65,8 @@ final class TransactionVersionIT {
 
     @ParameterizedTest
     @ValueSource(shorts = {2, 1, 0})
-    @DisplayName("Markers at a fence: a refused transaction aborts, its id and producer stay usable, no stray marker lands")
+    @DisplayName(
+            "Markers at a fence: a refused transaction aborts, its id and producer stay usable, no stray marker lands")
     void refusedTransactionsLeaveNothing(short level) throws Exception {
         finalizeAt(level);
         String name = "refused-" + level;
@@ -117,7 +118,8 @@ final class TransactionVersionIT {
 
     @ParameterizedTest
     @ValueSource(shorts = {2, 1, 0})
-    @DisplayName("Markers at a fence: a marker after the fence is swallowed, its transaction ended by the stop, its producer goes on")
+    @DisplayName(
+            "Markers at a fence: a marker after the fence is swallowed, its transaction ended by the stop, its producer goes on")
     void markersOfOlderTransactionsAreSwallowed(short level) throws Exception {
         finalizeAt(level);
         String name = "older-" + level;

@@ -28,7 +28,8 @@ final class UnsupportedBrokerIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("Unsupported broker: the broker serves, the bridge refuses everything with the list, and says what it cannot hold")
+    @DisplayName(
+            "Unsupported broker: the broker serves, the bridge refuses everything with the list, and says what it cannot hold")
     void unsupportedBrokersServeAndTheBridgeRefusesWithTheList() throws Exception {
         BridgeCluster cluster =
                 BridgeCluster.start(CLUSTERS, "one", KafkaCluster.builder().brokers(1));

@@ -38,7 +38,8 @@ final class MetadataUpgradeIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName("Unsupported metadata version: fences stay in force through an upgrade of the metadata version and kill -9 of all nodes")
+    @DisplayName(
+            "Unsupported metadata version: fences stay in force through an upgrade of the metadata version and kill -9 of all nodes")
     @Tag("long")
     void fencesSurviveAnUpgradeOfTheMetadataVersion() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(

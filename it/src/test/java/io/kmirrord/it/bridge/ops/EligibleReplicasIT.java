@@ -64,7 +64,8 @@ final class EligibleReplicasIT {
     }
 
     @Test
-    @DisplayName("Replica that missed a cut: an eligible member counts as a replica: no cut below its epochs, and it heals above them")
+    @DisplayName(
+            "Replica that missed a cut: an eligible member counts as a replica: no cut below its epochs, and it heals above them")
     void anEligibleMemberCountsAsAReplica() throws Exception {
         Case started = leaveOneInSync("counts");
         MirrorTopic topic = started.topic;
@@ -92,7 +93,8 @@ final class EligibleReplicasIT {
 
     @Test
     @Tag("long")
-    @DisplayName("Replica that missed a cut: an eligible member that leads after the cut brings back what was cut, alike on all; cut again")
+    @DisplayName(
+            "Replica that missed a cut: an eligible member that leads after the cut brings back what was cut, alike on all; cut again")
     void anEligibleMemberThatLeadsUndoesTheCutAlike() throws Exception {
         Case started = leaveOneInSync("leads");
         MirrorTopic topic = started.topic;

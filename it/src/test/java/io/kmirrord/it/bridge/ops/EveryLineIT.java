@@ -75,7 +75,9 @@ final class EveryLineIT {
         Response.PartitionDescription fresh = topic.leaderState();
         assertThat(fresh.leaderEpoch()).isEqualTo(MirrorTopic.FIRST_EPOCH);
         assertThat(fresh.segmentBytes()).isEqualTo(1 << 20);
-        assertThat(fresh.epochs()).as("Empty leader epoch: no epoch-start entry").isEmpty();
+        assertThat(fresh.epochs())
+                .as("Empty leader epoch: no epoch-start entry")
+                .isEmpty();
 
         topic.begin();
         Response.Appended appended = topic.append(

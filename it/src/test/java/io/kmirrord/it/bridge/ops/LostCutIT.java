@@ -29,7 +29,8 @@ final class LostCutIT {
 
     @ParameterizedTest
     @ValueSource(strings = "4.4.0")
-    @DisplayName("Replica that missed a cut: a leader that comes back with epochs above all of its successor's log takes over that log")
+    @DisplayName(
+            "Replica that missed a cut: a leader that comes back with epochs above all of its successor's log takes over that log")
     void aFormerLeaderWithHigherEpochsHealsItself(String version) throws Exception {
         healsItself(version);
     }

@@ -45,8 +45,8 @@ final class SocketBridgeClient implements BridgeClient {
                                     + "; await an answer first"));
             return future;
         }
-        PendingRequest<R> pending =
-                new PendingRequest<>(request, answer, future, deadlineNs, onReleased, () -> inFlightBytes.addAndGet(-bytes));
+        PendingRequest<R> pending = new PendingRequest<>(
+                request, answer, future, deadlineNs, onReleased, () -> inFlightBytes.addAndGet(-bytes));
         if (!loop.execute(() -> loop.send(pending))) {
             pending.fail(new IOException("the client of the storage bridge is closed"));
         }

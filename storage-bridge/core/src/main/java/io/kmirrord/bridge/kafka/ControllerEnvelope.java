@@ -44,7 +44,9 @@ public final class ControllerEnvelope {
     /** Returns a future of the response to the calls in a request, or null if it has none or nobody serves them. */
     static @Nullable Object serve(AllocateProducerIdsRequestData data, @Nullable Service service) {
         List<byte[]> frames = data.brokerId() == NO_BROKER ? take(data.unknownTaggedFields()) : List.of();
-        return frames.isEmpty() || service == null ? null : service.call(frames).thenApply(ControllerEnvelope::response);
+        return frames.isEmpty() || service == null
+                ? null
+                : service.call(frames).thenApply(ControllerEnvelope::response);
     }
 
     private static AllocateProducerIdsResponseData response(List<byte[]> frames) {

@@ -50,7 +50,8 @@ final class ControllerLinks {
         Map<Integer, String> problems = new TreeMap<>();
         answers.forEach((voter, answer) -> {
             Response response = answer.join();
-            if (response instanceof Response.Hello reported && !reported.linkProblems().isEmpty()) {
+            if (response instanceof Response.Hello reported
+                    && !reported.linkProblems().isEmpty()) {
                 problems.put(voter, "its storage bridge is not linked: " + String.join("; ", reported.linkProblems()));
             } else if (response instanceof Response.Refused refusal) {
                 boolean silent = refusal.code() == ErrorCode.TIMEOUT || refusal.code() == ErrorCode.UNSUPPORTED_BROKER;

@@ -61,7 +61,8 @@ final class CutBarrier {
      * @param assignedMustPass true if followers that are not in sync are awaited as well
      * @param seen every remote replica, taken under the write lock that the cut was made under
      */
-    CutBarrier(Kind kind, long offset, int highestEpochCut, boolean assignedMustPass, int leaderEpoch, List<Seen> seen) {
+    CutBarrier(
+            Kind kind, long offset, int highestEpochCut, boolean assignedMustPass, int leaderEpoch, List<Seen> seen) {
         this.kind = kind;
         this.offset = offset;
         this.highestEpochCut = highestEpochCut;

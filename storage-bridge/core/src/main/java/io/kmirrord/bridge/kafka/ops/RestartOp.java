@@ -88,7 +88,8 @@ final class RestartOp {
         return cut(replica, request.offset(), CutBarrier.Kind.STARTED, started);
     }
 
-    private static Restart cut(Replica replica, long offset, CutBarrier.Kind kind, Restart done) throws BridgeException {
+    private static Restart cut(Replica replica, long offset, CutBarrier.Kind kind, Restart done)
+            throws BridgeException {
         String why = "a restart leaves nothing by which an absent replica could be recognized";
         CutOps.checkAllInSync(replica, why);
         CutOps.checkAllKnown(replica, why);

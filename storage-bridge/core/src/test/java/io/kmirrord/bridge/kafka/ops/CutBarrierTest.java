@@ -82,8 +82,10 @@ final class CutBarrierTest {
         CutBarrier barrier = cut(at(new Object(), 100));
         assertThat(barrier.lets(8)).isTrue();
         assertThat(barrier.lets(7)).isFalse();
-        assertThat(new CutBarrier(Kind.EMPTIED, 0, 7, true, 9, List.of()).lets(8)).isFalse();
-        assertThat(new CutBarrier(Kind.STARTED, 50, 7, true, 9, List.of()).lets(8)).isFalse();
+        assertThat(new CutBarrier(Kind.EMPTIED, 0, 7, true, 9, List.of()).lets(8))
+                .isFalse();
+        assertThat(new CutBarrier(Kind.STARTED, 50, 7, true, 9, List.of()).lets(8))
+                .isFalse();
     }
 
     @Test
