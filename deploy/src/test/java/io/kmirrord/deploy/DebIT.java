@@ -123,7 +123,7 @@ final class DebIT {
         }
     }
 
-    /** Without the jar a node that is configured to load it does not start (hazards.md#agent-in-kafka-tools). */
+    /** Without the jar a node that is configured to load it does not start. */
     @Test
     void theBridgeIsNotRemovedWhileANodeNeedsIt() throws IOException, InterruptedException {
         Path root = Packages.unpackDeb("kmirrord-bridge", Files.createDirectory(folder.resolve("root")));

@@ -299,8 +299,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
             LOG.info("{}: skipped, the fence belongs to another mirror", partition);
             return;
         }
-        Integer syncChanged = acting.put(partition, leadership.leaderEpoch());
-        if (syncChanged != null && syncChanged == leadership.leaderEpoch()) {
+        Integer epochBefore = acting.put(partition, leadership.leaderEpoch());
+        if (epochBefore != null && epochBefore == leadership.leaderEpoch()) {
             // The desired state changed while it was read for the first time: the leadership is not new, the desired
             // state is.
             shardOf(partition.id())

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Event of a copy. */
 public sealed interface CopyEvent {
 
-    /** Leadership at the source, or an blocker of the topic, changed. */
+    /** Leadership at the source, or a blocker of the topic, changed. */
     record SourceChanged(SourceStatus status) implements CopyEvent {}
 
     /** The outcome of an effect, or of a fetch, of one attempt. */

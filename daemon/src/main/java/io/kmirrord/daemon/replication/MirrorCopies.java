@@ -51,7 +51,7 @@ public final class MirrorCopies implements AutoCloseable {
 
     private final Map<Integer, BrokerFetcher> fetchers = new HashMap<>();
     private final Map<CopyRunner, Fetching> fetching = new HashMap<>();
-    /** Copies that began beside an blocker which the source has not confirmed since. */
+    /** Copies that began beside a blocker which the source has not confirmed since. */
     private final Set<CopyRunner> doubting = new HashSet<>();
 
     private final ContinuityChecks proofs;

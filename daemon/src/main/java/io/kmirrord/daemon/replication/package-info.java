@@ -2,7 +2,7 @@
 /**
  * Fetches batches from the source and appends them. The pure CopyMachine runs inside the state MIRRORING.
  *
- * <p>Threads: the partition's kmirrord-shard-N; responses come back as its events. Only ContentChecks runs elsewhere.
+ * <p>Threads: the partition's kmirrord-shard-N owns all state. Network callbacks and ContentChecks post to it.
  */
 @NullMarked
 package io.kmirrord.daemon.replication;

@@ -63,7 +63,7 @@ final class TopicSettings {
     /**
      * A record is acknowledged once all replicas in sync have it, and one broker that is left is enough for a failover: to
      * lower min.insync.replicas in an outage would make the controller forget which replicas may lead. Timestamps are the
-     * brokers': clocks of daemons differ (hazards.md#state-topic-growth).
+     * brokers': clocks of daemons differ.
      */
     private static Map<String, String> replicated() {
         Map<String, String> configs = new HashMap<>();

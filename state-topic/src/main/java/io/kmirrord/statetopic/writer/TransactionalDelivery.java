@@ -133,7 +133,7 @@ final class TransactionalDelivery implements Delivery {
      * @return false if that is still not known
      */
     private static boolean commit(Producer<byte[], byte[]> current) {
-        for (int requested = 1; requested <= COMMITS; requested++) {
+        for (int tries = 1; tries <= COMMITS; tries++) {
             try {
                 current.commitTransaction();
                 return true;
@@ -142,7 +142,7 @@ final class TransactionalDelivery implements Delivery {
             } catch (InterruptException e) {
                 throw e;
             } catch (KafkaException e) {
-                if (requested == 1) {
+                if (tries == 1) {
                     throw e;
                 }
                 // The producer gave up meanwhile. An abort would wait for the same coordinator, while a failover waits

@@ -37,7 +37,7 @@ public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, lon
     }
 
     /**
-     * Decides again, for a source that begins behind its copy.
+     * Decides again, for a source that begins above its copy's log start.
      *
      * @param settingSinceMs when the newest setting that keeps less was first seen at the source and waits here, 0 for none
      * @param delayMs how long a copy is held back; 0: not at all, {@link Long#MAX_VALUE}: without end
@@ -51,9 +51,8 @@ public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, lon
         if (heldSinceMs == 0) {
             return held(sourceStart, nowMs);
         }
-        // Small deletions right after the large one are due with it: else a copy would never be level again. What the
-        // source has
-        // and this copy does not yet says nothing here: after an outage that may be much.
+        // Small deletions right after the large one are due with it: else a copy would never be level again.
+        // Records that are not copied yet do not count: after an outage there may be many.
         Logs since = new Logs(seenStart, logs.copyEnd(), sourceStart, Math.min(logs.copyEnd(), logs.sourceEnd()));
         boolean small = seenStart == dueStart && !settingWaits && !since.shrink();
         long due = small ? sourceStart : Math.min(dueStart, sourceStart);

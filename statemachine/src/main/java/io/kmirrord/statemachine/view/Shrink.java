@@ -4,7 +4,7 @@ package io.kmirrord.statemachine.view;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source config that shortens retention and is not applied here yet.
+ * A source config that is not applied here yet, such as a shorter retention.
  *
  * @param value the source's, null if it has none any more
  * @param sinceMs when the delay began, wall clock: the value was seen first; {@link #KEPT} while it has not begun

@@ -17,10 +17,10 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Collaborators of a {@link MirrorCoordinator}. Immutable.
+ * Collaborators of a {@code MirrorCoordinator}. Immutable.
  *
  * @param writer the one writer of this daemon
- * @param probes writer of {@link HeartbeatProbes} alone
+ * @param probes writer of {@code HeartbeatProbes} alone
  * @param groups of the destination
  * @param shares share groups of the destination
  * @param configs of topics of the destination

@@ -2,7 +2,7 @@
 /**
  * Finds partitions without a working daemon, lost log starts, writes to stopped topics, and chains of mirrors.
  *
- * <p>Threads: Watchdog runs on kmirrord-node. The other checks block on kmirrord-topics-MIRROR.
+ * <p>Threads: Watchdog runs on kmirrord-node. LineageWatch and PeriodicCheck block on kmirrord-topics-MIRROR.
  */
 @NullMarked
 package io.kmirrord.daemon.coordinator.watch;

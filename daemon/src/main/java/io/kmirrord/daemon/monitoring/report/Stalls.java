@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds partitions that are behind the source and make no progress. Confined to one thread; time is an argument. */
+/** Finds partitions that should make progress and do not. Confined to one thread; time is an argument. */
 final class Stalls {
     private static final long STILL_MS = 20_000;
     private static final long REPORT_MS = 60_000;

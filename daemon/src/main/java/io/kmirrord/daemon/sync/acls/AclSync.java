@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /**
  * Follows the ACLs of one mirror's source within the scope that the mirror's settings declare, in rounds, for as long as this
  * daemon coordinates the mirror: read the state topic to its end, read both sides, decide, record, change. Nothing is written
- * while nothing changes. Confined to its rounds, one at a time, but for {@link #reader}; blocks.
+ * while nothing changes. Confined to its rounds, one at a time, but for {@link #read}; blocks.
  */
 public final class AclSync {
     /** Of reports. */
@@ -38,7 +38,7 @@ public final class AclSync {
     }
 
     /**
-     * Decides what a sync of the declared scope would do, without any effect; see {@link AclReader#reader}.
+     * Decides what a sync of the declared scope would do, without any effect; see {@link AclReader#read}.
      * Thread-safe.
      */
     public AclRound read() {

@@ -34,7 +34,7 @@ record GroupPlan(
     record Pair(String group, TopicPartition partition) {}
 
     /** Position of a group in a partition after a round. */
-    enum OffsetOwner {
+    enum OffsetStatus {
         /** As at the source, as far as the copy has it. */
         SOURCE,
         /** As {@link #SOURCE}, or at a cut, once the commit is done. */
@@ -53,10 +53,10 @@ record GroupPlan(
      * @param theirs the source's offset, -1 if there is none
      * @param cutTo what the group was at beyond, of cuts that it has not followed; -1: it was not, or there was none
      */
-    record Outcome(OffsetOwner owner, long theirs, long cutTo) {
+    record Outcome(OffsetStatus status, long theirs, long cutTo) {
         /** Whether what the source had is taken over, or known to be left. */
         boolean taken() {
-            return theirs >= 0 && owner != OffsetOwner.MEMBERS;
+            return theirs >= 0 && status != OffsetStatus.MEMBERS;
         }
     }
 }

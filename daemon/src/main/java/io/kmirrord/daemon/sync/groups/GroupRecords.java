@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import io.kmirrord.daemon.sync.groups.GroupPlan.OffsetOwner;
+import io.kmirrord.daemon.sync.groups.GroupPlan.OffsetStatus;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Outcome;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.StateName;
@@ -66,15 +66,15 @@ final class GroupRecords {
 
     /** Whether the group is where it was decided to be. */
     private boolean done(Pair pair, Outcome outcome) {
-        return outcome.owner() != OffsetOwner.MEMBERS
-                && (outcome.owner() != OffsetOwner.COMMITTED || !refused.containsKey(pair.group()));
+        return outcome.status() != OffsetStatus.MEMBERS
+                && (outcome.status() != OffsetStatus.COMMITTED || !refused.containsKey(pair.group()));
     }
 
     private boolean hasOwnPlace(Pair pair, Outcome outcome) {
         CommitRefusal refusal = refused.get(pair.group());
-        return outcome.owner() == OffsetOwner.MEMBERS
-                || outcome.owner() == OffsetOwner.AHEAD
-                || (outcome.owner() == OffsetOwner.COMMITTED && refusal != null && refusal.hasMembers());
+        return outcome.status() == OffsetStatus.MEMBERS
+                || outcome.status() == OffsetStatus.AHEAD
+                || (outcome.status() == OffsetStatus.COMMITTED && refusal != null && refusal.hasMembers());
     }
 
     /** Returns what the round has seen to. */
@@ -185,7 +185,7 @@ final class GroupRecords {
         Outcome outcome = plan.outcomes().get(pair);
         return outcome != null
                 && outcome.theirs() >= 0
-                && outcome.owner() != OffsetOwner.UNKNOWN
+                && outcome.status() != OffsetStatus.UNKNOWN
                 && done(pair, outcome);
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import io.kmirrord.daemon.sync.groups.GroupPlan.OffsetOwner;
+import io.kmirrord.daemon.sync.groups.GroupPlan.OffsetStatus;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Outcome;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.GroupOffset;
@@ -130,7 +130,7 @@ record GroupRound(
                 } else if (state != StateName.MIRRORING) {
                     planner.notMirroring(partition, state);
                 } else if (isLeft(pair, starts)) {
-                    planner.outcome(pair, outcome(pair, isActive(group) ? OffsetOwner.UNKNOWN : OffsetOwner.SOURCE));
+                    planner.outcome(pair, outcome(pair, isActive(group) ? OffsetStatus.UNKNOWN : OffsetStatus.SOURCE));
                 } else if (range != null && !kept.failed().containsKey(partition)) {
                     decide(planner, pair, reached(pair.partition(), range, kept), memory);
                 }
@@ -171,7 +171,7 @@ record GroupRound(
         }
         if (decision instanceof GroupOffset.Commit commit) {
             planner.commit(pair, commit(commit, theirs));
-            planner.outcome(pair, outcome(pair, OffsetOwner.COMMITTED));
+            planner.outcome(pair, outcome(pair, OffsetStatus.COMMITTED));
         } else if (decision instanceof GroupOffset.Leave leave) {
             leave(planner, pair, leave.reason());
         }
@@ -183,13 +183,13 @@ record GroupRound(
         switch (reason) {
             case GROUP_ACTIVE -> {
                 planner.active(pair);
-                planner.outcome(pair, outcome(pair, OffsetOwner.MEMBERS));
+                planner.outcome(pair, outcome(pair, OffsetStatus.MEMBERS));
             }
             case LOG_MOVED -> planner.logMoved(pair.partition());
             case LOCAL_AHEAD -> {
                 planner.ahead(pair);
                 boolean further = theirs != null && ours != null && theirs.offset() < ours.offset();
-                planner.outcome(pair, outcome(pair, further ? OffsetOwner.AHEAD : OffsetOwner.UNKNOWN));
+                planner.outcome(pair, outcome(pair, further ? OffsetStatus.AHEAD : OffsetStatus.UNKNOWN));
             }
             case UP_TO_DATE -> {
                 if (theirs != null
@@ -197,21 +197,21 @@ record GroupRound(
                         && theirs.offset() == ours.offset()
                         && !theirs.metadata().equals(ours.metadata())) {
                     planner.commit(pair, commit(new GroupOffset.Commit(theirs.offset(), true), theirs));
-                    planner.outcome(pair, outcome(pair, OffsetOwner.COMMITTED));
+                    planner.outcome(pair, outcome(pair, OffsetStatus.COMMITTED));
                 } else {
-                    planner.outcome(pair, outcome(pair, OffsetOwner.SOURCE));
+                    planner.outcome(pair, outcome(pair, OffsetStatus.SOURCE));
                 }
             }
-            case NOT_AT_SOURCE, NOT_MIRRORING, WITHIN_LOG -> planner.outcome(pair, outcome(pair, OffsetOwner.UNKNOWN));
+            case NOT_AT_SOURCE, NOT_MIRRORING, WITHIN_LOG -> planner.outcome(pair, outcome(pair, OffsetStatus.UNKNOWN));
         }
     }
 
-    private Outcome outcome(Pair pair, OffsetOwner owner) {
+    private Outcome outcome(Pair pair, OffsetStatus status) {
         CommittedOffset theirs = committed(pair.group(), pair.partition());
         CommittedOffset ours = present(pair.group(), pair.partition());
         long cut = facts.cutTo(pair);
         return new Outcome(
-                owner,
+                status,
                 theirs == null ? -1 : theirs.offset(),
                 ours != null && cut >= 0 && cut < ours.offset() ? cut : -1);
     }

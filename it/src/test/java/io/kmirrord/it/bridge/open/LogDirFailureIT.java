@@ -29,7 +29,7 @@ final class LogDirFailureIT {
 
     @Test
     @DisplayName(
-            "Full disk: an append that meets a broken log dir fails with STORAGE_ERROR; the broker and the other dir go on")
+            "An append that meets a broken log dir fails with STORAGE_ERROR; the broker and the other dir go on")
     void aBrokenLogDirFailsItsPartitionsAlone() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "dirs", KafkaCluster.builder().version("4.4.0").logDirsPerBroker(2));

@@ -5,7 +5,7 @@ package io.kmirrord.bridge.wire;
  * One row of the table of messages: both directions of one form stand side by side. Immutable.
  *
  * @param number the {@code type} field of the frame; never given to another message
- * @param name as in docs/storage-bridge.md
+ * @param name as logs and errors print it, such as APPEND
  */
 record MessageType<T>(int number, String name, Class<T> form, Writer<T> writer, Reader<T> reader) {
 

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Request of a daemon to the bridge, one record per operation of docs/storage-bridge.md. Immutable, but for the buffers
+ * Request of a daemon to the bridge, one record per operation. Immutable, but for the buffers
  * of {@link Append}, which belong to whoever holds the request.
  */
 public sealed interface Request {

@@ -78,7 +78,7 @@ final class ControllerFrames {
             return new Response.Refused(
                     ErrorCode.INTERNAL,
                     -1,
-                    "the controller, " + node + ", cannot be reached: "
+                    "the request to the controller, " + node + ", failed: "
                             + (response.authenticationException() == null
                                     ? String.valueOf(response.versionMismatch())
                                     : response.authenticationException().toString()));

@@ -116,7 +116,7 @@ final class CreateTopicOp {
                 throw new BridgeException(
                         ErrorCode.NOT_MONOTONIC,
                         fence.generation(),
-                        "topic '" + request.name() + "' is in generation " + fence.generation() + ", requested was "
+                        "topic '" + request.name() + "' is in generation " + fence.generation() + ", not in "
                                 + request.fence().generation());
             }
             return true;
