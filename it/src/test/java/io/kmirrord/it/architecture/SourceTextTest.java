@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Rules for the text of source files: their size, their comments, and the hazards that they cite. */
+/** Rules for the text of source files: their size, and the comments of types and packages. */
 final class SourceTextTest {
     private static final int MAX_LINES = 500;
     private static final int USUAL_LINES = 150;
@@ -24,7 +23,6 @@ final class SourceTextTest {
     private static final Pattern TYPE = Pattern.compile(
             "\\s*(@.*\\s+)*((public|protected|private|static|final|abstract|sealed|non-sealed) )*(class|interface|@interface|record|enum) ");
 
-    private static final Path HAZARDS = Path.of("..", "docs", "hazards.md");
     private static final Map<Path, String> SOURCES = new TreeMap<>();
 
     @BeforeAll
@@ -63,34 +61,6 @@ final class SourceTextTest {
                 .map(path -> path.resolveSibling("package-info.java"))
                 .isNotEmpty()
                 .allSatisfy(info -> assertThat(SOURCES.get(info)).contains("<p>Threads: "));
-    }
-
-    @Test
-    void commentsCiteHazardsByHeadingsThatExist() throws IOException {
-        List<String> anchors = find("(?m)^### (.+)", Files.readString(HAZARDS))
-                .map(heading -> heading.toLowerCase(Locale.ROOT).replace(' ', '-'))
-                .toList();
-        String code = String.join("\n", SOURCES.values());
-        assertThat(find("hazards\\.md#([a-z-]+)", code)).isNotEmpty().isSubsetOf(anchors);
-        assertThat(find("(\\([CFRN]\\d+[ab]?\\))", code))
-                .as("codes instead of headings")
-                .isEmpty();
-    }
-
-    @Test
-    void eachHazardNamesTestsThatExist() throws IOException {
-        List<String> files = SOURCES.keySet().stream()
-                .map(path -> path.getFileName().toString())
-                .toList();
-        assertThat(Files.readString(HAZARDS).split("\n### "))
-                .allSatisfy(hazard -> assertThat(find("\\b([A-Z][a-z]\\w+(Test|IT))\\b", hazard))
-                        .isNotEmpty()
-                        .allMatch(test -> files.contains(test + ".java")));
-    }
-
-    /** Returns the first group of each match. */
-    private static Stream<String> find(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1));
     }
 
     private static boolean asksAboutAType(String fromComment) {

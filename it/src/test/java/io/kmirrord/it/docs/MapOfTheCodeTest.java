@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -18,10 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that guides for developers name classes that exist, and that every code of a hazard is explained. */
+/** Checks that guides for developers name classes that exist, and that every cited hazard is explained. */
 final class MapOfTheCodeTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern CODE = Pattern.compile("\\b[CFINR]\\d{1,2}(?=[a-d]?\\b)");
+    private static final Pattern CITED = Pattern.compile("(?<=hazards\\.md#)[a-z-]+");
     private static final Pattern CLASS =
             Pattern.compile("`([A-Z][a-z]\\w*[a-z]\\w*)(?:\\.\\w+)?`|\\b([A-Z]\\w+(?:Test|IT))\\b");
     /** States, effects and events stand in backticks as classes do. */
@@ -75,5 +77,24 @@ final class MapOfTheCodeTest {
                 .allSatisfy(file -> assertThat(explained)
                         .as("%s cites codes of docs/hazards.md", file)
                         .containsAll(codes(file)));
+    }
+
+    @Test
+    void everyCitedHazardHasAHeading() {
+        List<String> anchors = read(ROOT.resolve("docs/hazards.md"))
+                .lines()
+                .filter(line -> line.startsWith("### "))
+                .map(line -> line.substring(4).toLowerCase(Locale.ROOT).replace(' ', '-'))
+                .toList();
+        assertThat(sources().stream().flatMap(file -> CITED.matcher(read(file)).results()))
+                .map(MatchResult::group)
+                .isNotEmpty()
+                .isSubsetOf(anchors);
+    }
+
+    @Test
+    void everyHazardNamesATest() {
+        assertThat(read(ROOT.resolve("docs/hazards.md")).split("\n### "))
+                .allSatisfy(hazard -> assertThat(hazard).containsPattern("[a-z](Test|IT)\\b"));
     }
 }

@@ -101,7 +101,7 @@ final class LiveProducersIT {
     }
 
     @Test
-    @DisplayName("F6c: producer snapshots that are corrupt after kill -9 bring no mirrored producer back")
+    @DisplayName("Producer snapshots that are corrupt after kill -9 bring no mirrored producer back")
     void corruptSnapshotsAreRebuiltWithoutTheMirroredProducers() throws Exception {
         MirrorTopic topic = MirrorTopic.create(bridges, "snapshot");
         topic.begin();
