@@ -149,6 +149,22 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <!-- Debian Policy 12.1 asks for gzip -9. -n leaves out the time, so the same sources give the same bytes. -->
+            <id>compress-man-pages</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <workingDirectory>${project.build.directory}/manual/man</workingDirectory>
+              <arguments>
+                <argument>-c</argument>
+                <argument>gzip -9nf *.1</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -103,6 +103,14 @@ final class DebIT {
                         """);
     }
 
+    @Test
+    void manPagesAreCompressed() {
+        assertThat(contents("kmirrord"))
+                .filteredOn(line -> line.contains("/man1/mirrorctl"))
+                .isNotEmpty()
+                .allMatch(line -> line.endsWith(".1.gz"));
+    }
+
     /** It looks into every jar, which takes a minute. */
     @Tag("long")
     @Test
