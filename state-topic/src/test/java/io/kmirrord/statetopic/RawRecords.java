@@ -24,12 +24,12 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** Records of other programs in a topic, read and written as text. */
-final class RawRecords implements AutoCloseable {
+public final class RawRecords implements AutoCloseable {
     private final String bootstrap;
     private final String topic;
     private final Producer<String, String> producer;
 
-    RawRecords(StateTopicConfig config) {
+    public RawRecords(StateTopicConfig config) {
         bootstrap = config.bootstrapServers();
         topic = config.stateTopic();
         producer = new KafkaProducer<>(
@@ -68,7 +68,7 @@ final class RawRecords implements AutoCloseable {
     }
 
     /** Returns the records of a partition up to its present end. */
-    List<ConsumerRecord<String, String>> read(int partition) {
+    public List<ConsumerRecord<String, String>> read(int partition) {
         Map<String, Object> settings = new HashMap<>();
         settings.put("bootstrap.servers", bootstrap);
         settings.put("isolation.level", "read_committed");

@@ -2,6 +2,7 @@
 package io.kmirrord.statetopic.kafka;
 
 import io.kmirrord.statetopic.StateTopicConfig;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Settings of Kafka's clients: those of the caller, below those that correctness depends on. Pure functions. */
 public final class ClientSettings {
+    /** Age from which any daemon may abort an open transaction in the state topic, whoever writes it. */
+    public static final Duration HANGING_AFTER = Duration.ofSeconds(15);
+
     /**
      * How long a transaction of a writer that died hides later records, plus up to 10 s until the coordinator checks.
      */

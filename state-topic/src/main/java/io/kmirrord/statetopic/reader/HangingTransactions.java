@@ -3,6 +3,7 @@ package io.kmirrord.statetopic.reader;
 
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -39,49 +40,44 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
     /**
      * Aborts what their coordinators take for under way. Others may have been committed: their coordinators complete them.
      *
-     * @param partitions whose records stay hidden for longer than a transaction may take
+     * @param oldEnds end offsets by partition, seen longer ago than a transaction may take. A transaction that began at or
+     *     above one is skipped: its writer may be alive, and Kafka would acknowledge its commit although it was aborted
      * @return never fails
      */
-    CompletableFuture<Void> abort(Set<Integer> partitions) {
-        return open(partitions)
-                .thenCompose(found -> underWay(found).thenCompose(ids -> {
-                    List<CompletableFuture<?>> aborts = found.entrySet().stream()
-                            .flatMap(open -> open.getValue().stream()
-                                    .filter(producer -> ids.contains(producer.producerId()))
-                                    .map(producer -> abort(open.getKey(), producer)))
-                            .collect(Collectors.toList());
-                    return CompletableFuture.allOf(aborts.toArray(CompletableFuture[]::new));
-                }))
+    CompletableFuture<Void> abort(Map<Integer, Long> oldEnds) {
+        return open(oldEnds)
+                .thenCompose(found -> underWay(found).thenCompose(ids -> abort(found, ids)))
                 .exceptionally(problem -> {
                     LOG.warn(
                             "Partitions {} of topic {} have records behind an open transaction, which cannot be aborted: {}",
-                            partitions,
+                            oldEnds.keySet(),
                             topic,
                             Problems.text(Problems.unwrap(problem)));
                     return null;
                 });
     }
 
-    /**
-     * Producers with an open transaction, by partition; one that does not answer is asked again with the next check.
-     */
-    private CompletableFuture<Map<TopicPartition, List<ProducerState>>> open(Set<Integer> partitions) {
-        List<TopicPartition> names = partitions.stream()
+    /** Returns the producers with an old open transaction. A partition that does not answer waits for the next check. */
+    private CompletableFuture<Map<TopicPartition, List<ProducerState>>> open(Map<Integer, Long> oldEnds) {
+        List<TopicPartition> names = oldEnds.keySet().stream()
                 .map(partition -> new TopicPartition(topic, partition))
                 .toList();
         DescribeProducersResult answers =
                 admin.describeProducers(names, new DescribeProducersOptions().timeoutMs(timeoutMs));
         Map<TopicPartition, List<ProducerState>> open = new ConcurrentHashMap<>();
-        return CompletableFuture.allOf(names.stream()
-                        .map(name -> Answers.future(answers.partitionResult(name))
-                                .handle((state, problem) -> state == null ? null : open.put(name, open(state))))
-                        .toArray(CompletableFuture[]::new))
+        List<CompletableFuture<?>> described = new ArrayList<>();
+        oldEnds.forEach((partition, end) -> {
+            TopicPartition name = new TopicPartition(topic, partition);
+            described.add(Answers.future(answers.partitionResult(name))
+                    .handle((state, problem) -> state == null ? null : open.put(name, openBelow(end, state))));
+        });
+        return CompletableFuture.allOf(described.toArray(CompletableFuture[]::new))
                 .thenApply(all -> open);
     }
 
-    private static List<ProducerState> open(PartitionProducerState state) {
+    private static List<ProducerState> openBelow(long end, PartitionProducerState state) {
         return state.activeProducers().stream()
-                .filter(producer -> producer.currentTransactionStartOffset().isPresent())
+                .filter(producer -> producer.currentTransactionStartOffset().orElse(end) < end)
                 .toList();
     }
 
@@ -121,10 +117,18 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
         return all;
     }
 
+    private CompletableFuture<Void> abort(Map<TopicPartition, List<ProducerState>> open, Set<Long> ids) {
+        if (!ids.isEmpty()) {
+            LOG.warn("Aborting transactions of producers {} in topic {}: they are past their timeout", ids, topic);
+        }
+        return CompletableFuture.allOf(open.entrySet().stream()
+                .flatMap(partition -> partition.getValue().stream()
+                        .filter(producer -> ids.contains(producer.producerId()))
+                        .map(producer -> abort(partition.getKey(), producer)))
+                .toArray(CompletableFuture[]::new));
+    }
+
     private CompletableFuture<Void> abort(TopicPartition partition, ProducerState producer) {
-        LOG.warn(
-                "A daemon died in the middle of a transaction, which its coordinator does not abort: it is aborted in {}",
-                partition);
         return Answers.future(admin.abortTransaction(new AbortTransactionSpec(
                         partition,
                         producer.producerId(),

@@ -4,7 +4,6 @@ package io.kmirrord.statetopic.reader;
 import io.kmirrord.statetopic.Health;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -62,13 +61,13 @@ final class HealthRules {
         return health;
     }
 
-    /** Returns partitions that have had an end for so long, and were not read to it: an open transaction hides the rest. */
-    Set<Integer> hidden(long nowMs, long forMs) {
+    /** Returns end offsets, by partition, that have stayed unread for so long: an open transaction hides them. */
+    Map<Integer, Long> hidden(long nowMs, long forMs) {
         return waits.entrySet().stream()
                 .filter(wait ->
                         wait.getValue().end() >= 0 && nowMs - wait.getValue().sinceMs() >= forMs)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toUnmodifiableSet());
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, wait -> wait.getValue().end()));
     }
 
     /** Evaluates the result of a check. */

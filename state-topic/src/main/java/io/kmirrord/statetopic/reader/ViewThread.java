@@ -7,10 +7,12 @@ import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic.Listener;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
+import io.kmirrord.statetopic.kafka.ClientSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,9 +32,6 @@ final class ViewThread {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(200);
     private static final long CHECK_EVERY_MS = 2_000;
     private static final long CHECK_AGAIN_MS = 300;
-    /** No transaction of a daemon that lives takes as long. */
-    private static final long HIDDEN_MS = 15_000;
-
     private static final long ABORT_AGAIN_MS = 10_000;
 
     private final LogReader reader;
@@ -189,7 +188,7 @@ final class ViewThread {
 
     private void abortHidden(HangingTransactions open) {
         long now = nowMs();
-        Set<Integer> hidden = judge.hidden(now, HIDDEN_MS);
+        Map<Integer, Long> hidden = judge.hidden(now, ClientSettings.HANGING_AFTER.toMillis());
         if (!hidden.isEmpty() && now >= nextAbortMs) {
             nextAbortMs = now + ABORT_AGAIN_MS;
             CompletableFuture<Void> unused = open.abort(hidden);

@@ -10,12 +10,17 @@ import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
+import org.apache.kafka.clients.admin.DescribeProducersResult.PartitionProducerState;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -28,12 +33,16 @@ record AdminOpenTransactions(StateTopicConfig config) implements OpenTransaction
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     @Override
-    public Set<TopicPartition> find(Set<TopicPartition> partitions, long producerId) {
+    public Map<TopicPartition, Boolean> find(Set<TopicPartition> partitions, long producerId) {
         if (partitions.isEmpty()) {
-            return Set.of();
+            return Map.of();
         }
         try (Admin admin = Admin.create(ClientSettings.admin(config))) {
-            return open(admin, partitions, producerId).keySet();
+            Map<TopicPartition, Boolean> found = new HashMap<>();
+            describe(admin, partitions)
+                    .forEach((partition, state) ->
+                            found.put(partition, open(state, producerId).isPresent()));
+            return found;
         }
     }
 
@@ -44,46 +53,53 @@ record AdminOpenTransactions(StateTopicConfig config) implements OpenTransaction
         }
         try (Admin admin = Admin.create(ClientSettings.admin(config))) {
             Map<TopicPartition, KafkaFuture<Void>> aborts = new HashMap<>();
-            open(admin, partitions, producerId)
-                    .forEach((partition, producer) -> aborts.put(
-                            partition,
-                            admin.abortTransaction(spec(partition, producer)).all()));
-            Answers answers = new Answers(config, Deadline.in(TIMEOUT));
-            aborts.forEach((partition, answer) -> {
-                try {
-                    answers.getRaw(answer);
-                    LOG.info("Aborted the transaction that was left open in {}", partition);
-                } catch (ExecutionException | TimeoutException | StateTopicException e) {
-                    staysOpen(partition, e);
-                }
-            });
-        }
-    }
-
-    private Map<TopicPartition, ProducerState> open(Admin admin, Set<TopicPartition> partitions, long producerId) {
-        Map<TopicPartition, ProducerState> open = new HashMap<>();
-        Answers answers = new Answers(config, Deadline.in(TIMEOUT));
-        DescribeProducersResult producers = admin.describeProducers(partitions);
-        for (TopicPartition partition : partitions) {
-            try {
-                answers.getRaw(producers.partitionResult(partition)).activeProducers().stream()
-                        .filter(producer -> producer.producerId() == producerId
-                                && producer.currentTransactionStartOffset().isPresent())
-                        .findFirst()
-                        .ifPresent(producer -> open.put(partition, producer));
-            } catch (ExecutionException | TimeoutException | StateTopicException e) {
-                staysOpen(partition, e);
+            describe(admin, partitions)
+                    .forEach((partition, state) -> open(state, producerId)
+                            .ifPresent(producer -> aborts.put(
+                                    partition,
+                                    admin.abortTransaction(spec(partition, producer))
+                                            .all())));
+            Set<TopicPartition> aborted = await(aborts).keySet();
+            if (!aborted.isEmpty()) {
+                LOG.info("Aborted the transaction that was left open in {}", aborted);
             }
         }
-        return open;
     }
 
-    private static void staysOpen(TopicPartition partition, Exception e) {
-        LOG.warn(
-                "A transaction may stay open in {}, and hide later records until its coordinator is back. Find it with"
-                        + " kafka-transactions.sh find-hanging: {}",
-                partition,
-                Problems.text(Problems.unwrap(e)));
+    private Map<TopicPartition, PartitionProducerState> describe(Admin admin, Set<TopicPartition> partitions) {
+        DescribeProducersResult producers = admin.describeProducers(
+                partitions, new DescribeProducersOptions().timeoutMs(Math.toIntExact(TIMEOUT.toMillis())));
+        return await(partitions.stream().collect(Collectors.toMap(partition -> partition, producers::partitionResult)));
+    }
+
+    private static Optional<ProducerState> open(PartitionProducerState state, long producerId) {
+        return state.activeProducers().stream()
+                .filter(producer -> producer.producerId() == producerId
+                        && producer.currentTransactionStartOffset().isPresent())
+                .findFirst();
+    }
+
+    /** Returns the answers that come in time, and logs one line for all other partitions. */
+    private <T> Map<TopicPartition, T> await(Map<TopicPartition, KafkaFuture<T>> requests) {
+        Answers answers = new Answers(config, Deadline.in(TIMEOUT));
+        Map<TopicPartition, T> answered = new HashMap<>();
+        TreeMap<Integer, Exception> failed = new TreeMap<>();
+        requests.forEach((partition, request) -> {
+            try {
+                answered.put(partition, answers.getRaw(request));
+            } catch (ExecutionException | TimeoutException | StateTopicException e) {
+                failed.put(partition.partition(), e);
+            }
+        });
+        if (!failed.isEmpty()) {
+            LOG.warn(
+                    "A transaction may stay open in partitions {} of topic {}, and hide later records until its"
+                            + " coordinator is back. Find it with kafka-transactions.sh find-hanging. First error: {}",
+                    failed.keySet(),
+                    config.stateTopic(),
+                    Problems.text(Problems.unwrap(failed.firstEntry().getValue())));
+        }
+        return answered;
     }
 
     private static AbortTransactionSpec spec(TopicPartition partition, ProducerState producer) {

@@ -2,6 +2,7 @@
 package io.kmirrord.statetopic.writer;
 
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.ClientSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +79,7 @@ final class DaemonDelivery implements Delivery {
         boolean inTransaction = current == null
                 || (current.isIdle() && again.isEmpty() && nanos.getAsLong() - transactionsAgainNs >= 0);
         if (inTransaction) {
-            Attempt attempt = transactions.attempt(writes);
+            Attempt attempt = withTransaction(writes);
             if (!(attempt instanceof Attempt.Again again) || !WriteError.isSilence(again.cause())) {
                 leave(attempt instanceof Attempt.Done);
                 return attempt;
@@ -98,6 +99,16 @@ final class DaemonDelivery implements Delivery {
             // Such as a bootstrap name that cannot be resolved in an outage: no client can be made then.
             return WriteError.of(e, config);
         }
+    }
+
+    /** A commit that took too long counts as unanswered: Kafka acknowledges it even if another daemon aborted it. */
+    private Attempt withTransaction(List<PendingWrite> writes) {
+        long beganNs = nanos.getAsLong();
+        Attempt attempt = transactions.attempt(writes);
+        boolean late = nanos.getAsLong() - beganNs >= ClientSettings.HANGING_AFTER.toNanos();
+        return late && attempt instanceof Attempt.Done && !writes.isEmpty()
+                ? new Attempt.Again(new TimeoutException("the transaction was open for too long"))
+                : attempt;
     }
 
     private Attempt withoutTransaction(List<PendingWrite> writes, boolean giveUp) {

@@ -3,8 +3,10 @@ package io.kmirrord.statetopic.writer;
 
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
@@ -175,9 +177,19 @@ final class TransactionalDelivery implements Delivery {
      */
     List<ProducerRecord<byte[], byte[]>> giveUp() {
         discard();
-        Set<TopicPartition> hidden = open.find(partitions(committed), producerId);
+        Map<TopicPartition, Boolean> hidden = new HashMap<>(open.find(partitions(committed), producerId));
+        // Where both transactions wrote, an abort could hit the acknowledged one. Such a partition gets a second
+        // request, as its leader may just have changed. Without an answer nothing is aborted there.
+        Set<TopicPartition> unknown = partitions(committed);
+        unknown.retainAll(partitions(doubtful));
+        unknown.removeAll(hidden.keySet());
+        hidden.putAll(open.find(unknown, producerId));
+        unknown.removeAll(hidden.keySet());
+        doubtful = doubtful.stream()
+                .filter(record -> !unknown.contains(partition(record)))
+                .toList();
         committed = committed.stream()
-                .filter(record -> hidden.contains(partition(record)))
+                .filter(record -> hidden.getOrDefault(partition(record), false))
                 .toList();
         return committed;
     }

@@ -150,7 +150,11 @@ final class HealthRulesTest {
         Map<Integer, Long> starts = Map.of(0, 0L, 1, 7L);
         judge.judge(seen(OURS, Map.of(0, 5L, 1, 7L), starts, Map.of(0, 9L, 1, 7L)), 0);
         assertThat(judge.hidden(999, 1_000)).isEmpty();
-        assertThat(judge.hidden(1_000, 1_000)).containsExactly(0);
+        assertThat(judge.hidden(1_000, 1_000)).isEqualTo(Map.of(0, 9L));
+        judge.judge(seen(OURS, Map.of(0, 5L, 1, 7L), starts, Map.of(0, 12L, 1, 7L)), 1_500);
+        assertThat(judge.hidden(1_500, 1_000))
+                .as("later records are not that old")
+                .isEqualTo(Map.of(0, 9L));
         judge.judge(seen(OURS, Map.of(0, 9L, 1, 7L), starts, Map.of(0, 9L, 1, 7L)), 2_000);
         assertThat(judge.hidden(9_000, 1_000)).as("read").isEmpty();
         judge.judge(seen(OURS, Map.of(0, 9L, 1, 7L), starts, Map.of(1, 7L)), 10_000);

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -21,6 +23,8 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes of a daemon while the coordinator of its transactions is away. */
 final class DaemonDeliveryTest {
@@ -32,6 +36,7 @@ final class DaemonDeliveryTest {
     private boolean takenOver;
     private Set<TopicPartition> hidden = Set.of();
     private final Set<TopicPartition> aborted = ConcurrentHashMap.newKeySet();
+    private int unansweredFinds;
     private long nowNs;
     private boolean unresolved;
     private final DaemonDelivery delivery = delivery();
@@ -51,8 +56,10 @@ final class DaemonDeliveryTest {
         };
         OpenTransactions open = new OpenTransactions() {
             @Override
-            public Set<TopicPartition> find(Set<TopicPartition> partitions, long producerId) {
-                return producerId == PRODUCER_ID && partitions.containsAll(hidden) ? hidden : Set.of();
+            public Map<TopicPartition, Boolean> find(Set<TopicPartition> partitions, long producerId) {
+                return unansweredFinds-- > 0 || producerId != PRODUCER_ID
+                        ? Map.of()
+                        : partitions.stream().collect(Collectors.toMap(partition -> partition, hidden::contains));
             }
 
             @Override
@@ -148,15 +155,18 @@ final class DaemonDeliveryTest {
     }
 
     /** The daemon may die at any moment: what was acknowledged is in the topic at each of them. */
-    @Test
-    void whatWasAcknowledgedAndStayedHiddenIsWrittenAgainBeforeItsTransactionIsAborted() {
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0"})
+    void whatWasAcknowledgedAndStayedHiddenIsWrittenAgainBeforeItsTransactionIsAborted(
+            int unanswered, int nextPartition) {
+        unansweredFinds = unanswered;
+        PendingWrite write = write(nextPartition, "next");
         MockProducer<byte[], byte[]> dying = producer(true);
         transactional.add(dying);
         assertThat(delivery.attempt(List.of(write(0, "acknowledged")))).isInstanceOf(Attempt.Done.class);
         dying.commitTransactionException = new TimeoutException("no coordinator");
         hidden = Set.of(new TopicPartition(TOPIC, 0));
-        CompletableFuture<Attempt> next =
-                CompletableFuture.supplyAsync(() -> delivery.attempt(List.of(write(1, "next"))));
+        CompletableFuture<Attempt> next = CompletableFuture.supplyAsync(() -> delivery.attempt(List.of(write)));
         assertThat(Poll.until(Duration.ofSeconds(10), () -> keys(plain).contains("acknowledged")))
                 .isTrue();
         assertThat(aborted).as("before the topic has it again").isEmpty();
@@ -164,6 +174,31 @@ final class DaemonDeliveryTest {
         assertThat(next).succeedsWithin(Duration.ofSeconds(10)).isInstanceOf(Attempt.HandedOver.class);
         assertThat(aborted).containsAll(hidden);
         assertThat(keys(plain)).containsExactly("acknowledged", "next");
+    }
+
+    @Test
+    void nothingIsAbortedWhereAnAcknowledgedTransactionMayBeOpen() {
+        MockProducer<byte[], byte[]> dying = producer(true);
+        transactional.add(dying);
+        assertThat(delivery.attempt(List.of(write(0, "acknowledged")))).isInstanceOf(Attempt.Done.class);
+        dying.commitTransactionException = new TimeoutException("no coordinator");
+        unansweredFinds = 2;
+        assertThat(delivery.attempt(List.of(write(0, "a"), write(1, "b")))).isInstanceOf(Attempt.HandedOver.class);
+        assertThat(aborted).containsExactly(new TopicPartition(TOPIC, 1));
+    }
+
+    @Test
+    void aTransactionThatOthersMayHaveAbortedIsWrittenAgain() {
+        transactional.add(
+                new MockProducer<byte[], byte[]>(true, null, new ByteArraySerializer(), new ByteArraySerializer()) {
+                    @Override
+                    public void commitTransaction() {
+                        nowNs += Duration.ofSeconds(15).toNanos();
+                        super.commitTransaction();
+                    }
+                });
+        assertThat(delivery.attempt(List.of(write(0, "slow")))).isInstanceOf(Attempt.HandedOver.class);
+        assertThat(keys(plain)).containsExactly("slow");
     }
 
     /** Names may not resolve in an outage: the writer tries again, and loses nothing that was acknowledged. */
