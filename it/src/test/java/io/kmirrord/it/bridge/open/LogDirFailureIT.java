@@ -28,8 +28,7 @@ final class LogDirFailureIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @DisplayName(
-            "An append that meets a broken log dir fails with STORAGE_ERROR; the broker and the other dir go on")
+    @DisplayName("An append that meets a broken log dir fails with STORAGE_ERROR; the broker and the other dir go on")
     void aBrokenLogDirFailsItsPartitionsAlone() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "dirs", KafkaCluster.builder().version("4.4.0").logDirsPerBroker(2));
