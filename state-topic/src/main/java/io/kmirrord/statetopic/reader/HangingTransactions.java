@@ -46,7 +46,9 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
      */
     CompletableFuture<Void> abort(Map<Integer, Long> oldEnds) {
         return open(oldEnds)
-                .thenCompose(found -> underWay(found).thenCompose(ids -> abort(found, ids)))
+                .thenCompose(this::underWay)
+                // Listing waits for dead brokers. Meanwhile a producer may have begun its next transaction.
+                .thenCompose(ids -> open(oldEnds).thenCompose(found -> abort(found, ids)))
                 .exceptionally(problem -> {
                     LOG.warn(
                             "Partitions {} of topic {} have records behind an open transaction, which cannot be aborted: {}",

@@ -4,9 +4,9 @@ package io.kmirrord.statetopic.reader;
 import io.kmirrord.statetopic.Health;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -30,6 +30,9 @@ final class HealthRules {
     private final Map<Integer, Long> firstStarts;
     private final long patienceMs;
     private final Map<Integer, Wait> waits = new HashMap<>();
+    /** End offsets that the reader has not reached, by partition and time of the check; kept for {@code patienceMs}. */
+    private final Map<Integer, NavigableMap<Long, Long>> unreadEnds = new HashMap<>();
+
     private Health health = Health.HEALTHY;
     private String vanished = "";
     private int doubts;
@@ -63,11 +66,26 @@ final class HealthRules {
 
     /** Returns end offsets, by partition, that have stayed unread for so long: an open transaction hides them. */
     Map<Integer, Long> hidden(long nowMs, long forMs) {
-        return waits.entrySet().stream()
-                .filter(wait ->
-                        wait.getValue().end() >= 0 && nowMs - wait.getValue().sinceMs() >= forMs)
-                .collect(Collectors.toUnmodifiableMap(
-                        Map.Entry::getKey, wait -> wait.getValue().end()));
+        Map<Integer, Long> hidden = new HashMap<>();
+        unreadEnds.forEach((partition, ends) -> {
+            Map.Entry<Long, Long> old = ends.floorEntry(nowMs - forMs);
+            if (old != null) {
+                hidden.put(partition, old.getValue());
+            }
+        });
+        return hidden;
+    }
+
+    private void recordUnreadEnds(TopicObservation seen, long nowMs) {
+        unreadEnds.keySet().removeAll(seen.leaderless());
+        seen.ends().forEach((partition, end) -> {
+            NavigableMap<Long, Long> ends = unreadEnds.computeIfAbsent(partition, key -> new TreeMap<>());
+            long read = seen.readBefore().getOrDefault(partition, 0L);
+            ends.put(nowMs, end);
+            // An earlier end above this one was truncated: new transactions may get its offsets.
+            ends.values().removeIf(earlier -> earlier <= read || earlier > end);
+            ends.headMap(nowMs - patienceMs).clear();
+        });
     }
 
     /** Evaluates the result of a check. */
@@ -94,6 +112,7 @@ final class HealthRules {
         if (!shorter.isEmpty()) {
             return new Health(Health.State.UNREACHABLE, shorter + "; checking again");
         }
+        recordUnreadEnds(seen, nowMs);
         String waiting = waiting(seen, nowMs);
         return waiting.isEmpty() ? Health.HEALTHY : new Health(Health.State.UNREACHABLE, waiting);
     }

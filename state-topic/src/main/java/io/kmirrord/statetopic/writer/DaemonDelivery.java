@@ -52,6 +52,8 @@ final class DaemonDelivery implements Delivery {
     private long transactionsAgainNs;
     private long nextCheckNs;
     private int silentStarts;
+    /** Stays set if giving up throws: no abort may run before the acknowledged records that it removes are known. */
+    private boolean mustGiveUp;
 
     /** @param factory makes producers without transactions that wait for a leader for as long as it takes */
     DaemonDelivery(
@@ -121,7 +123,11 @@ final class DaemonDelivery implements Delivery {
         if (giveUp) {
             transactionsAgainNs = nanos.getAsLong() + pauseNs;
             pauseNs = Math.min(MAX_PAUSE_NS, 2 * pauseNs);
+            mustGiveUp = true;
+        }
+        if (mustGiveUp) {
             again.addAll(transactions.giveUp());
+            mustGiveUp = false;
         }
         if (!again.isEmpty()) {
             PendingWrite first = new PendingWrite(List.copyOf(again), new CompletableFuture<>());

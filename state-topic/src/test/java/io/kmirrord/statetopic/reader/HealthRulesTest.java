@@ -146,6 +146,15 @@ final class HealthRulesTest {
     }
 
     @Test
+    void aSecondHangingTransactionCountsFromWhenItWasSeen() {
+        judge.judge(well(5, 9), 0);
+        judge.judge(well(5, 12), 200);
+        judge.judge(well(10, 15), 1_100);
+        assertThat(judge.hidden(1_199, 1_000)).isEmpty();
+        assertThat(judge.hidden(1_200, 1_000)).isEqualTo(Map.of(0, 12L));
+    }
+
+    @Test
     void recordsBehindAnOpenTransactionAreFoundBeforeTheTopicIsGivenUp() {
         Map<Integer, Long> starts = Map.of(0, 0L, 1, 7L);
         judge.judge(seen(OURS, Map.of(0, 5L, 1, 7L), starts, Map.of(0, 9L, 1, 7L)), 0);

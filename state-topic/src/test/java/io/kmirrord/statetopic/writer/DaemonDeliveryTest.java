@@ -37,6 +37,7 @@ final class DaemonDeliveryTest {
     private Set<TopicPartition> hidden = Set.of();
     private final Set<TopicPartition> aborted = ConcurrentHashMap.newKeySet();
     private int unansweredFinds;
+    private boolean findFails;
     private long nowNs;
     private boolean unresolved;
     private final DaemonDelivery delivery = delivery();
@@ -57,6 +58,11 @@ final class DaemonDeliveryTest {
         OpenTransactions open = new OpenTransactions() {
             @Override
             public Map<TopicPartition, Boolean> find(Set<TopicPartition> partitions, long producerId) {
+                if (findFails) {
+                    throw new KafkaException(
+                            "Failed to create new KafkaAdminClient",
+                            new ConfigException("No resolvable bootstrap urls"));
+                }
                 return unansweredFinds-- > 0 || producerId != PRODUCER_ID
                         ? Map.of()
                         : partitions.stream().collect(Collectors.toMap(partition -> partition, hidden::contains));
@@ -93,6 +99,14 @@ final class DaemonDeliveryTest {
         transactional.add(producer);
         assertThat(delivery.attempt(List.of())).isInstanceOf(Attempt.Done.class);
         producer.commitTransactionException = new TimeoutException("no coordinator");
+    }
+
+    /** Commits a record to partition 0, and takes the coordinator away. */
+    private void acknowledgeAndLoseCoordinator() {
+        MockProducer<byte[], byte[]> dying = producer(true);
+        transactional.add(dying);
+        assertThat(delivery.attempt(List.of(write(0, "acknowledged")))).isInstanceOf(Attempt.Done.class);
+        dying.commitTransactionException = new TimeoutException("no coordinator");
     }
 
     private static PendingWrite write(int partition, String key) {
@@ -161,10 +175,7 @@ final class DaemonDeliveryTest {
             int unanswered, int nextPartition) {
         unansweredFinds = unanswered;
         PendingWrite write = write(nextPartition, "next");
-        MockProducer<byte[], byte[]> dying = producer(true);
-        transactional.add(dying);
-        assertThat(delivery.attempt(List.of(write(0, "acknowledged")))).isInstanceOf(Attempt.Done.class);
-        dying.commitTransactionException = new TimeoutException("no coordinator");
+        acknowledgeAndLoseCoordinator();
         hidden = Set.of(new TopicPartition(TOPIC, 0));
         CompletableFuture<Attempt> next = CompletableFuture.supplyAsync(() -> delivery.attempt(List.of(write)));
         assertThat(Poll.until(Duration.ofSeconds(10), () -> keys(plain).contains("acknowledged")))
@@ -178,12 +189,19 @@ final class DaemonDeliveryTest {
 
     @Test
     void nothingIsAbortedWhereAnAcknowledgedTransactionMayBeOpen() {
-        MockProducer<byte[], byte[]> dying = producer(true);
-        transactional.add(dying);
-        assertThat(delivery.attempt(List.of(write(0, "acknowledged")))).isInstanceOf(Attempt.Done.class);
-        dying.commitTransactionException = new TimeoutException("no coordinator");
+        acknowledgeAndLoseCoordinator();
         unansweredFinds = 2;
         assertThat(delivery.attempt(List.of(write(0, "a"), write(1, "b")))).isInstanceOf(Attempt.HandedOver.class);
+        assertThat(aborted).containsExactly(new TopicPartition(TOPIC, 1));
+    }
+
+    @Test
+    void aFailedSearchForOpenTransactionsIsRepeatedBeforeAnyAbort() {
+        acknowledgeAndLoseCoordinator();
+        findFails = true;
+        assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Again.class);
+        findFails = false;
+        assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.HandedOver.class);
         assertThat(aborted).containsExactly(new TopicPartition(TOPIC, 1));
     }
 
