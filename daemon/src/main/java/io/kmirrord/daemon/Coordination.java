@@ -51,7 +51,7 @@ import org.apache.kafka.clients.admin.Admin;
 final class Coordination implements AutoCloseable {
     private static final Duration HEARTBEAT_TIMEOUT = HeartbeatWriter.INTERVAL.multipliedBy(2);
     private static final Duration ADMIN_CLOSE = Duration.ofSeconds(1);
-    /** How long a stop waits for group coordinators that are down. */
+    /** The time that a stop waits for group coordinators that are down. */
     private static final Duration SETTLING_PATIENCE = Duration.ofSeconds(10);
 
     private final StateTopic topic;

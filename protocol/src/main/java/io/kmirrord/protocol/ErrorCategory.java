@@ -8,7 +8,7 @@ import org.apache.kafka.common.protocol.Errors;
 public enum ErrorCategory {
     /** The same request may work later: back off and repeat. */
     RETRY,
-    /** What we know about leaders, epochs or topics is old: refresh metadata, route anew, then repeat. */
+    /** The metadata of leaders, epochs or topics is stale: refresh it, route again, then retry. */
     REFRESH_METADATA,
     /**
      * The offset requested does not exist there. Never a reason to empty a copy by itself

@@ -42,7 +42,7 @@ public final class LoginBackoff {
     /** All guarded by this. */
     private final Map<Endpoint, Refusal> peers = new HashMap<>();
 
-    /** Who has refused the credentials since they were accepted last. */
+    /** Endpoints that refused the credentials since the last successful login. */
     private final Set<Endpoint> refusing = new HashSet<>();
 
     private @Nullable Refusal everywhere;

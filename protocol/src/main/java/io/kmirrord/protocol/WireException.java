@@ -35,7 +35,7 @@ public class WireException extends RuntimeException {
         this.error = error;
     }
 
-    /** What this client found itself and Kafka has a code for: another cluster, no common version, an old format. */
+    /** Returns an error that this client detected and Kafka has a code for: another cluster, no common version, an old format. */
     public static WireException found(Errors error, String message) {
         return found(error, message, null);
     }
@@ -50,7 +50,7 @@ public class WireException extends RuntimeException {
         return new WireException(category, error, message, this);
     }
 
-    /** What the caller should do. */
+    /** Returns the category, which says how the caller should react. */
     public ErrorCategory category() {
         return category;
     }

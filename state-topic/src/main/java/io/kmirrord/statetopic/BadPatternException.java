@@ -20,7 +20,7 @@ public final class BadPatternException extends IllegalArgumentException {
         return pattern;
     }
 
-    /** What is wrong with it, a phrase without a full stop. */
+    /** Returns the fault of the pattern, as a phrase without a full stop. */
     public String why() {
         return why;
     }

@@ -34,7 +34,7 @@ public final class StateTopicException extends RuntimeException {
         TIMEOUT,
         /** The topic is not empty, for an import. */
         NOT_EMPTY,
-        /** What was handed in is not acceptable. */
+        /** The input is invalid. */
         INVALID,
         /** Closed before it was done. */
         CLOSED

@@ -25,7 +25,7 @@ public interface StateWriter extends AutoCloseable {
         return "";
     }
 
-    /** Whether a newer writer of the same node took over; for good. */
+    /** Returns whether a newer writer of the same node took over; for good. */
     boolean isFenced();
 
     /** Lets what is under way end for a second; the rest fails with CLOSED. Idempotent. */

@@ -9,7 +9,7 @@ import io.kmirrord.statemachine.decision.PlannedCut;
 /** Steps of a partition that makes its log a prefix of the source's: jobs 3 to 6 of PREPARING, all of ULE_RECOVERY. */
 public sealed interface Alignment {
 
-    /** What the jobs before found. */
+    /** Returns the results of the earlier jobs. */
     Base base();
 
     /**

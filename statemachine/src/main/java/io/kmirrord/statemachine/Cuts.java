@@ -13,7 +13,7 @@ import java.util.List;
  * @param newest the last ones, oldest first; a state must stay small
  */
 public record Cuts(int count, long records, long bytes, List<Cut> newest) {
-    /** How many of the newest are kept one by one. */
+    /** The number of recent cuts that are kept individually. */
     public static final int KEPT = 4;
 
     public static final Cuts NONE = new Cuts(0, 0, 0, List.of());

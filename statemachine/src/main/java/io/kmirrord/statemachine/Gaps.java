@@ -12,7 +12,7 @@ package io.kmirrord.statemachine;
 public record Gaps(int count, long offsets, long from, long to) {
     public static final Gaps NONE = new Gaps(0, 0, -1, -1);
 
-    /** Whether a gap that was found is the last one, found again: the copy has not moved since, nor has the source. */
+    /** Returns whether a gap that was found is the last one, found again: the copy has not moved since, nor has the source. */
     boolean holds(long begin, long end) {
         return isLast(begin) && end <= to;
     }
@@ -29,7 +29,7 @@ public record Gaps(int count, long offsets, long from, long to) {
                 : new Gaps(count + 1, offsets + end - begin, begin, end);
     }
 
-    /** Where a copy stands that ends at an offset: behind a gap that begins there. */
+    /** Returns the position of a copy that ends at an offset. If a gap begins there, it is the end of the gap. */
     public long reached(long end) {
         return isLast(end) ? to : end;
     }

@@ -47,7 +47,7 @@ public record Memory(
     /** Instead of a time: keys were deleted at the source that may live on in this copy, which has to begin anew. */
     static final long BEGINS_ANEW = -1;
 
-    /** How much the wall clocks of two hosts may differ. */
+    /** The tolerated difference between the wall clocks of two hosts. */
     private static final long CLOCKS_MS = 300_000;
 
     /** Memory of a generation that begins. */

@@ -30,7 +30,7 @@ public record Settings(
     /** A tombstone outlives two passes of the log cleaner, which rests 15 s after one that found nothing to do. */
     private static final long SHORTEST_TOMBSTONE_MS = 15_000;
 
-    /** How old a recorded time may become while the copy holds all that the source has. */
+    /** The maximum age of the recorded contact time while the copy is caught up. */
     private static final long CONTACT_MS = 900_000;
 
     public Settings withShrinkDelayMs(long delayMs) {

@@ -21,7 +21,7 @@ public record ConfigEditPlan(
         }
     }
 
-    /** Whether nothing is to be changed. */
+    /** Returns whether nothing is to be changed. */
     public boolean isEmpty() {
         return set.isEmpty() && unset.isEmpty() && includes.isEmpty() && excludes.isEmpty();
     }

@@ -12,7 +12,7 @@ public enum DesiredStateVerb {
     RESUME,
     RECOVER;
 
-    /** Whether mirroring ends for good. */
+    /** Returns whether mirroring ends for good. */
     boolean stops() {
         return this == STOP || this == FAILOVER || this == PROMOTE;
     }

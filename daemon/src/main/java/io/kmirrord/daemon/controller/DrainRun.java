@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DrainRun {
     private static final String CLIENT_ID = "kmirrord-producer-ids";
-    /** How long a poll waits for an answer; until then a stop is not seen. */
+    /** The timeout of a poll. A stop is seen only between polls. */
     private static final long POLL_MS = 50;
     /** Requests under way to a broker: it serves them one by one, but need not wait for the next. */
     private static final int IN_FLIGHT = 10;

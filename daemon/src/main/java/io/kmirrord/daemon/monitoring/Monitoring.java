@@ -60,7 +60,7 @@ public final class Monitoring implements AutoCloseable {
         notifier = ServiceNotifier.fromEnvironment();
     }
 
-    /** Where the engine counts what happens. */
+    /** Returns the event counters of the engine. */
     public EngineMetrics events() {
         return metrics;
     }

@@ -43,7 +43,7 @@ final class ControllerEffects {
                         .orElseGet(() -> advance(partition, effect)));
     }
 
-    /** What the node sees was committed, and fences never move back. */
+    /** Checks the fence that this node sees. That is enough: it is committed, and fences never move back. */
     private static boolean mirrors(Fence fence, MirrorPartition partition, EffectId id) {
         return fence.ref().equals(partition.ref(id))
                 && fence.phaseOf(partition.id().partition()) == Phase.MIRRORING;

@@ -77,7 +77,7 @@ final class EffectQueue {
         running = false;
     }
 
-    /** What is under way, for an operator; null if nothing is. */
+    /** Returns the running effect, for status output; null if there is none. */
     @Nullable
     Effect underWay() {
         Requested first = lists.peek();

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class Engine implements StateTopic.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
     private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
-    /** How often the files of source profiles are checked. */
+    /** The interval between checks of the source profile files. */
     private static final Duration PROFILES = Duration.ofSeconds(3);
 
     private final EngineParts parts;
@@ -126,7 +126,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         }
     }
 
-    /** What is recorded cannot be trusted any more: a copy on its grounds would be the worst. To be called on the node queue. */
+    /** Stops all actors, because the recorded state cannot be trusted any more. Call it on the node queue. */
     public void stopActing() {
         stopped = true;
         wanted.clear();
@@ -349,7 +349,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         return sources.of(id.mirror()).thenCompose(source -> source.position(new MirrorPartition(id, topic)));
     }
 
-    /** What all actors do. Thread-safe. */
+    /** Returns the status of all actors. Thread-safe. */
     public CompletableFuture<List<ActorStatus>> statuses() {
         CompletableFuture<List<ActorStatus>> all = CompletableFuture.completedFuture(List.of());
         for (EngineShard shard : shards) {

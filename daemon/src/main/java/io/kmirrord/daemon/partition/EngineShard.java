@@ -148,7 +148,7 @@ final class EngineShard implements AutoCloseable {
     }
 
     /**
-     * What was recorded about topics of a mirror by now.
+     * Takes the latest results of a mirror's config sync.
      *
      * @param topics that may not be copied into, and why
      * @param settings of topics, see {@link WaitingSettings}
@@ -164,7 +164,7 @@ final class EngineShard implements AutoCloseable {
         });
     }
 
-    /** What its actors do; never completes when the queue is closed. */
+    /** Returns the status of this shard's actors; never completes when the queue is closed. */
     CompletableFuture<List<ActorStatus>> statuses() {
         CompletableFuture<List<ActorStatus>> statuses = new CompletableFuture<>();
         queue.post(() -> statuses.complete(

@@ -91,7 +91,7 @@ final class LeadershipLookup {
                 fence.generation(), FencePhase.valueOf(fence.phaseOf(index).name()), fence.stopEpoch());
     }
 
-    /** What decisions about a topic read. */
+    /** Returns the state machine's settings for a topic. */
     Settings settings(MirrorInfo info, String topic) {
         Settings settings = info.settings(compacted.isCompacted(topic));
         return topic.endsWith(PURGED) ? settings.withShrinkDelayMs(0) : settings;

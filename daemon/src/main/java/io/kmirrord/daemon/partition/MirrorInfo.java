@@ -48,13 +48,13 @@ record MirrorInfo(
         return others;
     }
 
-    /** What this daemon fetches for the mirror in a second at most; 0: no limit. */
+    /** Returns this daemon's fetch limit for the mirror, in bytes per second; 0 for no limit. */
     long fetchBytesPerSecond() {
         return settings == null ? 0 : settings.fetchBytesPerSecond();
     }
 
     /**
-     * What decisions about a topic read. A mirror whose settings cannot be read can still be stopped; its retries take the
+     * Returns the settings for a topic. A mirror whose settings cannot be read can still be stopped; its retries take the
      * defaults, and nothing else of it is decided.
      */
     Settings settings(boolean compacted) {

@@ -80,7 +80,7 @@ final class MirrorRuntime implements AutoCloseable {
         return connection.profile().digest();
     }
 
-    /** Whether its client may have listened to another cluster. */
+    /** Returns whether its client may have connected to another cluster. */
     boolean mayKnowAnother(String clusterId) {
         return !source.clusterId().equals(clusterId);
     }
@@ -97,7 +97,7 @@ final class MirrorRuntime implements AutoCloseable {
     }
 
     /**
-     * What the copies of one shard share.
+     * Returns the parts that the copies of one shard share.
      *
      * @param compacted whether a topic is compacted here, or may be soon; thread-safe
      */

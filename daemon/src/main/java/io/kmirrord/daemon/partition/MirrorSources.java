@@ -56,7 +56,7 @@ final class MirrorSources implements AutoCloseable {
         return sources.containsKey(mirror);
     }
 
-    /** Whether {@link #runtime} is final, until the mirror is connected anew. */
+    /** Returns whether {@link #runtime} is final, until the mirror is connected anew. */
     boolean isSettled(String mirror) {
         CompletableFuture<MirrorSource> source = sources.get(mirror);
         return source != null && source.isDone();

@@ -62,7 +62,7 @@ public final class NodeWatch implements BridgeClient.WatchListener {
         report(changes);
     }
 
-    /** Whether the stream stands. Thread-safe. */
+    /** Returns whether the stream from the bridge is open. Thread-safe. */
     public boolean isConnected() {
         return connected;
     }

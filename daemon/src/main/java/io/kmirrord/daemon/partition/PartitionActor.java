@@ -65,7 +65,7 @@ final class PartitionActor {
     private long copyTurn;
     private long reportedMs;
     private boolean reportedLevel;
-    /** How long a tombstone lasts at the source, if that was read since the copy last caught up; 0 if not. */
+    /** The tombstone retention of the source, if it was read since the copy last caught up; 0 if not. */
     private long tombstonesMs;
 
     private CopyAge age = new CopyAge(-1);

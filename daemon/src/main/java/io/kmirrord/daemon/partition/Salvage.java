@@ -38,7 +38,7 @@ final class Salvage {
         this.io = io;
     }
 
-    /** How many bytes a cut removes. */
+    /** Returns the number of bytes that a cut removes. */
     CompletableFuture<Long> measure(MirrorPartition partition, long from) {
         return measure(partition, from, 0);
     }

@@ -95,7 +95,7 @@ final class StateEffects {
                 });
     }
 
-    /** Whether a failure never passes. */
+    /** Returns whether a failure is permanent. */
     private static boolean isFinal(Throwable problem) {
         return Problems.unwrap(problem) instanceof StateTopicException known
                 && switch (known.reason()) {

@@ -25,7 +25,7 @@ public final class Blockers {
         return new SourceStatus(source == null ? null : source.leader(partition.partition()), blocker);
     }
 
-    /** What a destination topic with remote storage means. */
+    /** Returns the failure for a destination topic with remote storage. */
     public static Failure remoteStorage(String topic) {
         return new Failure(
                 FailureCode.TIERED_STORAGE,
@@ -64,7 +64,7 @@ public final class Blockers {
         return null;
     }
 
-    /** What a partition means that the source has not. */
+    /** Returns the failure for a partition that the source does not have. */
     public static Failure missingPartition(SourceTopic source) {
         return new Failure(
                 FailureCode.SOURCE_PARTITION_MISSING,

@@ -52,7 +52,7 @@ final class ContinuityChecks {
         }
     }
 
-    /** Whether the source still has what lies before the data: behind a gap, and where retention follows closely, it has not. */
+    /** Returns whether the source still has the records before the data. A gap or short retention removes them. */
     static boolean possible(BatchHeader ours, FetchedPartition data) {
         return data.position().fetchOffset() == ours.nextOffset() && data.logStartOffset() <= ours.lastOffset();
     }

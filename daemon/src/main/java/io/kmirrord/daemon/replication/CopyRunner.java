@@ -81,7 +81,7 @@ public final class CopyRunner {
         sourceId = id;
     }
 
-    /** What the log ends with; known only where the source has no topic ids. */
+    /** Returns the last batch of the log. It is known only if the source has no topic ids. */
     @Nullable
     LastBatch last() {
         return last;
@@ -91,7 +91,7 @@ public final class CopyRunner {
         last = now;
     }
 
-    /** Who leads at the source, while something is fetched from there. */
+    /** Returns the source leader that this copy fetches from. */
     SourceLeader source() {
         return state.head().source();
     }
@@ -133,7 +133,7 @@ public final class CopyRunner {
         return lastProgress;
     }
 
-    /** Why it stands where it stands, for an operator. */
+    /** Returns the reason for the current phase, for status output. */
     public String reason() {
         return reasons.last();
     }

@@ -6,13 +6,13 @@ import io.kmirrord.daemon.source.SourceLeader;
 /** State of a copy. */
 public sealed interface CopyState {
 
-    /** What every state holds. */
+    /** Returns the fields that all states share. */
     Head head();
 
     CopyPhase phase();
 
     /**
-     * Where every copy begins.
+     * Returns the initial state of a copy.
      *
      * @param leaderEpoch DLE of the leadership that it runs under; it never outlives that
      */

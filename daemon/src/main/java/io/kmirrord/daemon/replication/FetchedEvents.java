@@ -82,7 +82,7 @@ final class FetchedEvents {
         return true;
     }
 
-    /** Whether a batch does not begin where the one before it ends: right only where the source has compacted. */
+    /** Returns whether offsets are missing between batches. Only compaction at the source explains that. */
     private static boolean jumps(List<BatchHeader> headers, long fetchOffset) {
         long next = fetchOffset;
         for (BatchHeader header : headers) {

@@ -142,7 +142,7 @@ public final class MirrorCopies implements AutoCloseable {
         return settings.awaySinceMs().getAsLong();
     }
 
-    /** How long a source that works may say nothing of a partition without new records, in milliseconds. */
+    /** Returns how long a source that works may say nothing of a partition without new records, in milliseconds. */
     public long quietMs() {
         return settings.fetchOptions().maxWaitMs() + unchangedEvery().toMillis() + QUIET_MS;
     }

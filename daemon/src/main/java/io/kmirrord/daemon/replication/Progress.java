@@ -72,7 +72,7 @@ public record Progress(
         return fetching && highWatermark == sourceHighWatermark && logStart == sourceLogStart && !logStartBehind();
     }
 
-    /** Where the log may start by now. */
+    /** Returns the highest log start offset that is allowed now. */
     long wantedLogStart() {
         return Math.min(sourceLogStart, mayStartAt);
     }

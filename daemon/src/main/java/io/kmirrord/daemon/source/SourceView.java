@@ -33,7 +33,7 @@ public record SourceView(
         }
     }
 
-    /** Whether the source has answered, and something may be copied from it. */
+    /** Returns whether the source has answered, and something may be copied from it. */
     public boolean answers() {
         return clusterId != null && blocker == null;
     }

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 
 /** Both clusters, running until the {@link Cleanup} they were started with is closed. */
 public final class Site {
-    /** How the mirror is called. */
+    /** The name of the mirror. */
     public static final String MIRROR = "sandbox";
 
     private final KafkaCluster source;

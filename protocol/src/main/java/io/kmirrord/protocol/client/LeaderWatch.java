@@ -28,7 +28,7 @@ final class LeaderWatch {
     private final EventLoop loop;
     /** Topics to refresh; guarded by this. */
     private final Set<String> stale = new HashSet<>();
-    /** Whether a refresh is scheduled or under way; guarded by this. */
+    /** True if a refresh is scheduled or under way; guarded by this. */
     private boolean running;
     /** Refreshes without an answer in a row; confined to the loop. */
     private int failures;

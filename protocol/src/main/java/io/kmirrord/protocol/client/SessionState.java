@@ -98,7 +98,7 @@ final class SessionState {
         return positions.isEmpty();
     }
 
-    /** Whether every partition can be named by id; one that cannot holds the whole session to names. */
+    /** Returns whether every partition can be named by id; one that cannot holds the whole session to names. */
     boolean canUseTopicIds() {
         return withoutId == 0;
     }

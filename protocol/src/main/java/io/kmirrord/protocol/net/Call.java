@@ -28,7 +28,7 @@ public interface Call<R> {
     /** The request in that version. Called once, right before it is sent. */
     ApiMessage request(short version);
 
-    /** How long to wait for the answer. */
+    /** Returns how long to wait for the answer. */
     Duration timeout();
 
     /** An answer announced larger than this closes the connection before memory is allocated. */

@@ -61,7 +61,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         return frames;
     }
 
-    /** Who is at the other end. */
+    /** Returns the peer at the other end. */
     public Peer peer() {
         return peer;
     }
@@ -76,12 +76,12 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         return idle;
     }
 
-    /** Whether a request of a user was answered on it: the peer is not only there, it works. */
+    /** Returns whether a request of a user was answered on it: the peer is not only there, it works. */
     boolean served() {
         return served;
     }
 
-    /** Whether calls wait: for the end of a throttle time, or for a new login. */
+    /** Returns whether calls wait: for the end of a throttle time, or for a new login. */
     boolean throttled() {
         return throttles > 0 || renewal.running();
     }

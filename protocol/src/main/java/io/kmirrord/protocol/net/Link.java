@@ -50,7 +50,7 @@ public final class Link implements AutoCloseable {
         return loop;
     }
 
-    /** Whether a call would be sent at once. To be called on {@link #loop}. */
+    /** Returns whether a call would be sent at once. To be called on {@link #loop}. */
     public boolean idle() {
         assert loop.inEventLoop();
         CompletableFuture<Connection> known = current;
@@ -60,7 +60,7 @@ public final class Link implements AutoCloseable {
                 && !known.join().throttled();
     }
 
-    /** Whether the last attempt did not fail. */
+    /** Returns whether the last attempt did not fail. */
     public boolean healthy() {
         return healthy;
     }

@@ -66,7 +66,7 @@ final class SessionRenewal {
         }
     }
 
-    /** Whether calls wait for a login. */
+    /** Returns whether calls wait for a login. */
     boolean running() {
         return state == State.DRAINING || state == State.RUNNING;
     }

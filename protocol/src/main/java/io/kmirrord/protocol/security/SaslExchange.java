@@ -140,7 +140,7 @@ final class SaslExchange {
         return user == null ? " by " + mechanism : " of " + user + " by " + mechanism;
     }
 
-    /** What failed on this side, or a refusal as it is. */
+    /** Converts a local error to a {@link WireException}. A refusal is returned unchanged. */
     private WireException failure(Throwable outcome) {
         Throwable cause = outcome.getCause();
         Throwable error = outcome instanceof CompletionException && cause != null ? cause : outcome;

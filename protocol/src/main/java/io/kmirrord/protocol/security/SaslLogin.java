@@ -153,7 +153,7 @@ final class SaslLogin {
             return as(subject, () -> client.evaluateChallenge(challenge));
         }
 
-        /** Who logs in, for messages; null where only the broker knows. */
+        /** Returns the user name, for messages; null if only the broker knows it. */
         @Nullable
         String user() {
             return Stream.of(

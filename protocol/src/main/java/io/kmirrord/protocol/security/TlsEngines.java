@@ -105,7 +105,7 @@ final class TlsEngines {
         return password == null ? null : password.value().toCharArray();
     }
 
-    /** Whether a client certificate can be shown. */
+    /** Returns whether a client certificate can be shown. */
     boolean ownCertificate() {
         return ownCertificate;
     }

@@ -16,7 +16,7 @@ import java.io.IOException;
  * </pre>
  */
 public record SalvageManifest(RecordKey.Salvage key, RecordValue.Salvage value) {
-    /** What its name has behind that of the file. */
+    /** The suffix that a manifest adds to the name of its salvage file. */
     public static final String SUFFIX = ".manifest";
 
     /** Returns the content of the file, the end of the line included. */

@@ -34,7 +34,7 @@ public final class KafkaProgressWriter implements ProgressWriter {
 
     private record Figures(int nodeId, List<PartitionProgress> partitions) {}
 
-    /** What ends the thread. */
+    /** The queue entry that ends the thread. */
     private static final Figures END = new Figures(-1, List.of());
 
     private final ProgressCodec codec = new ProgressCodec();

@@ -79,7 +79,7 @@ public final class TopicSetup {
         return new PreparedTopic(state.topicId(), clusterId, warnings);
     }
 
-    /** Who only reads the state, as daemons do at a source, needs no right on a topic of figures that others have. */
+    /** Checks the progress topic. A client that only reads the state, as daemons do at a source, needs no right on it. */
     private List<String> progress(int brokers, boolean create) {
         try {
             return existing(TopicSettings.progress(config.progressTopic(), brokers), create)

@@ -36,7 +36,7 @@ final class DaemonDelivery implements Delivery {
     /** For a partition that has a leader. */
     private static final long ANSWER_MS = 4_000;
 
-    /** How often a writer that begins tries to fence its predecessor before it goes on without. */
+    /** The number of attempts to fence the previous writer before a new one goes on without. */
     private static final int STARTS = 3;
 
     private final TransactionalDelivery transactions;

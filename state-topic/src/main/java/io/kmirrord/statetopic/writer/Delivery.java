@@ -13,7 +13,7 @@ interface Delivery extends AutoCloseable {
      */
     Attempt attempt(List<PendingWrite> writes);
 
-    /** How many writes may share an attempt. */
+    /** Returns the maximum number of writes in one attempt. */
     int maxWrites();
 
     /** Ends without waiting for anything. */

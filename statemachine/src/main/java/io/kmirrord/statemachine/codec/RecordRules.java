@@ -97,7 +97,7 @@ record RecordRules(long writtenMs) {
             Map.entry("partitions", PARTITION),
             Map.entry("nodeId", number(-1, Integer.MAX_VALUE)));
 
-    /** What {@code @Nullable} says in the code; no annotation of it is there at run time. */
+    /** The fields that are {@code @Nullable}. The annotation is not available at run time. */
     private static final Set<String> NULLABLE = Set.of(
             "Mirror.sourceClusterId",
             "MirrorTopic.topicId",

@@ -205,7 +205,7 @@ public final class StateCodec {
         return mapper.treeToValue(mayHoldOthers(bytes) ? printable(object, false) : object, type);
     }
 
-    /** Whether a JSON text may hold characters that are not printable: as they are, or as escapes. */
+    /** Returns whether a JSON text may hold characters that are not printable: as they are, or as escapes. */
     private static boolean mayHoldOthers(byte[] json) {
         for (byte b : json) {
             if (b == '\\' || b < ' ' || b == DELETE) {
@@ -237,7 +237,7 @@ public final class StateCodec {
         return node;
     }
 
-    /** What values of earlier releases lack. */
+    /** Adds the fields that values of earlier releases lack. */
     private void supplyAdded(ObjectNode value) {
         if (value.path("start") instanceof ObjectNode previewed) {
             supplyAdded(previewed);

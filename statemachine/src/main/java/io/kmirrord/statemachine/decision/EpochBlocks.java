@@ -18,7 +18,7 @@ public final class EpochBlocks {
     public static final int MAX_MIRRORED = MAX_EPOCH - RESERVED_BLOCKS * BLOCK;
     /** Raised in the background when fewer epochs than this are left above the source's. */
     public static final int HEADROOM = 3;
-    /** How far above the source's epoch a raise goes. */
+    /** The distance above the source's leader epoch that a raise aims for. */
     public static final int RAISE_BY = 10;
 
     private EpochBlocks() {}

@@ -22,7 +22,7 @@ public record ConfigSettings(
     /** Of a topic whose records may lie elsewhere than in its log. */
     public static final String REMOTE_STORAGE = "remote.storage.enable";
 
-    /** What belongs to the source's cluster, as the KIP lists it, and what Kafka 4 no longer knows. */
+    /** Configs that are never synced: those of the source cluster, as the KIP lists them, and those that Kafka 4 removed. */
     private static final Set<String> NEVER = Set.of(
             "follower.replication.throttled.replicas",
             "leader.replication.throttled.replicas",

@@ -25,7 +25,7 @@ public record SourceSettings(
         long requestTimeoutMs) {
     public static final String PROFILE = "source.profile";
     public static final String BOOTSTRAP = "source.bootstrap.servers";
-    /** Where an address that is wrong is corrected, for messages. */
+    /** The settings that hold the source's address, for messages. */
     public static final String WHERE = "bootstrap.servers of its profile, or " + BOOTSTRAP + " of the mirror";
 
     private static final Pattern ENDPOINT = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^\\s:,=\\[\\]]+):([0-9]{1,5})");

@@ -16,19 +16,19 @@ import java.util.List;
 public final class KafkaClassPath {
     private KafkaClassPath() {}
 
-    /** What a broker, a controller or the ZooKeeper that a version brings runs on. */
+    /** Returns the class path of a broker, a controller or the ZooKeeper of a version. */
     public static List<Path> broker(KafkaVersion version) {
         return cached("broker-" + version, brokerCoordinates(version));
     }
 
-    /** What Kafka's command-line tools run on (org.apache.kafka.tools, from 3.5). */
+    /** Returns the class path of Kafka's command-line tools (org.apache.kafka.tools, from 3.5). */
     public static List<Path> tools(KafkaVersion version) {
         var coordinates = new ArrayList<>(brokerCoordinates(version));
         coordinates.add("org.apache.kafka:kafka-tools:" + version);
         return cached("tools-" + version, coordinates);
     }
 
-    /** What MirrorMaker 2 runs on ({@code org.apache.kafka.connect.mirror.MirrorMaker}), for comparisons with it. */
+    /** Returns the class path of MirrorMaker 2 ({@code org.apache.kafka.connect.mirror.MirrorMaker}), for comparisons. */
     public static List<Path> mirrorMaker(KafkaVersion version) {
         var coordinates = new ArrayList<>(brokerCoordinates(version));
         coordinates.add("org.apache.kafka:connect-mirror:" + version);

@@ -75,7 +75,7 @@ public final class KafkaClusterBuilder {
         return eachNode((node, options) -> options.heapMb(mebibytes));
     }
 
-    /** What KRaft storage is formatted with, e.g. "4.0-IV0"; default the newest of the version. */
+    /** Sets the metadata version of KRaft storage, e.g. "4.0-IV0"; default the newest of the version. */
     public KafkaClusterBuilder metadataVersion(String value) {
         metadataVersion = Optional.of(value);
         return this;
@@ -151,7 +151,7 @@ public final class KafkaClusterBuilder {
         return this;
     }
 
-    /** How long the cluster may take to serve; default 120 s. */
+    /** Sets the time that the cluster may take to start; default 120 s. */
     public KafkaClusterBuilder startTimeout(Duration value) {
         startTimeout = value;
         return this;

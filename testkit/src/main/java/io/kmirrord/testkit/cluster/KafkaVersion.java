@@ -33,7 +33,7 @@ public record KafkaVersion(int major, int minor, int patch) implements Comparabl
                 + Versions.DESTINATIONS.stream().map(KafkaVersion::toString).collect(Collectors.joining(", "));
     }
 
-    /** Whether clusters of this version run on ZooKeeper here: all before 3.3. */
+    /** Returns whether clusters of this version run on ZooKeeper here: all before 3.3. */
     public boolean needsZooKeeper() {
         return compareTo(KRAFT) < 0;
     }
@@ -42,7 +42,7 @@ public record KafkaVersion(int major, int minor, int patch) implements Comparabl
         return compareTo(V4) >= 0;
     }
 
-    /** Whether its own ZooKeeper is too old for the JDKs that run here: all before 2.4. */
+    /** Returns whether its own ZooKeeper is too old for the JDKs that run here: all before 2.4. */
     boolean bringsZooKeeper34() {
         return compareTo(ZOOKEEPER_35) < 0;
     }

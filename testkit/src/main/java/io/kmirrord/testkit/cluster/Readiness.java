@@ -34,7 +34,7 @@ record Readiness(Map<String, String> client) {
         }
     }
 
-    /** Whether the broker at {@code address} itself sees all of {@code brokers} unfenced, and a controller. */
+    /** Returns whether the broker at {@code address} itself sees all of {@code brokers} unfenced, and a controller. */
     boolean sees(String address, Set<Integer> brokers) {
         if (!listens(address)) {
             return false;
@@ -51,7 +51,7 @@ record Readiness(Map<String, String> client) {
         }
     }
 
-    /** Whether the KRaft quorum has a leader that each of {@code controllers} fetches from. */
+    /** Returns whether the KRaft quorum has a leader that each of {@code controllers} fetches from. */
     boolean quorumComplete(String address, Set<Integer> controllers) {
         if (!listens(address)) {
             return false;

@@ -24,7 +24,7 @@ import org.apache.kafka.common.Uuid;
 final class StorageFormat {
     private static final Duration TOOL_TIMEOUT = Duration.ofMinutes(2);
     private static final String META = "meta.properties";
-    /** Where the tool leaves its bootstrap snapshot: the first before 4.2, the second since. */
+    /** The paths of the tool's bootstrap snapshot: the first before 4.2, the second since. */
     private static final List<String> SNAPSHOTS =
             List.of("bootstrap.checkpoint", "__cluster_metadata-0/00000000000000000000-0000000000.checkpoint");
 

@@ -18,7 +18,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /** Reads partitions of one cluster with ordinary consumers of both isolation levels. Not thread-safe. */
 public final class ClusterReader implements AutoCloseable {
 
-    /** How long a consumer may stand still before it counts as stuck. */
+    /** The time without progress after which a consumer counts as stuck. */
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration POLL = Duration.ofMillis(200);

@@ -75,7 +75,7 @@ public final class DaemonProcess implements AutoCloseable {
         return spec.name();
     }
 
-    /** Where it serves metrics and health, {@code host:port}, if its settings say so. */
+    /** Returns the {@code host:port} of metrics and health, if its settings name one. */
     public Optional<String> httpAddress() {
         return Optional.ofNullable(properties.get("http.listen"));
     }

@@ -19,10 +19,10 @@ import java.util.Base64;
 
 /** Signs tokens (JWT with RS256) for users, as an authorization server does. Thread-safe. */
 public final class TokenAuthority {
-    /** Who the tokens are for: {@code sasl.oauthbearer.expected.audience} of brokers. */
+    /** The audience of the tokens: {@code sasl.oauthbearer.expected.audience} of brokers. */
     public static final String AUDIENCE = "kafka";
 
-    /** Who signs them: {@code sasl.oauthbearer.expected.issuer} of brokers. */
+    /** The issuer of the tokens: {@code sasl.oauthbearer.expected.issuer} of brokers. */
     public static final String ISSUER = "https://login.example.com";
 
     private static final String KEY_ID = "test";

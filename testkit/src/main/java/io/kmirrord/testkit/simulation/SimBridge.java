@@ -162,7 +162,7 @@ final class SimBridge {
         return null;
     }
 
-    /** What the source had and has removed need not be saved: a log start that follows removes the same. */
+    /** Restarts the log at an offset. Records that the source removed need no salvage: following its log start removes them too. */
     @Nullable
     Failure restartAt(long generation, long offset, long savedTo, SimCluster source) {
         if (cluster.leaderLog() == null || !fenced(generation)) {

@@ -189,7 +189,7 @@ final class SimEffects {
         }
     }
 
-    /** What the source's state topic says of a mirror from this cluster. */
+    /** Returns the position that the source's state topic records for a mirror from this cluster. */
     private Event position(EffectId id, SimCluster cluster, SimCluster source, SimLog log) {
         Recorded recorded = source.recorded().orElse(null);
         boolean watched = source.desired().isPresent();

@@ -21,7 +21,7 @@ final class SimGroup {
     /** Lowest end that a cut has left to the log and that no sync has followed yet, -1 if there is none. */
     long cutTo = -1;
 
-    /** How often the high watermark fell. */
+    /** The number of times that the high watermark fell. */
     int falls;
 
     /** Number of commits that syncs made. */
@@ -57,7 +57,7 @@ final class SimGroup {
             lastSynced = offset;
         }
 
-        /** What another one has synced meanwhile it cannot know. */
+        /** Begins a new owner, which does not know what the previous one synced. */
         void takesOver(int epoch) {
             producerEpoch = epoch;
             lastSynced = -1;

@@ -186,7 +186,7 @@ final class SimGroups {
         }
     }
 
-    /** What a stop does while its fence is still closed: the owner's commits under way are refused from now on. */
+    /** Runs the part of a stop before its fence opens. The owner's pending commits are refused from now on. */
     void beforeOpening(SimCluster cluster, long generation) {
         SimGroup group = cluster.group;
         group.initProducerId();

@@ -8,7 +8,7 @@ package io.kmirrord.daemon.coordinator.job;
  */
 public record Refusal(Code code, String text) {
 
-    /** Whether it may be over soon, so that it is worth checking again before the next interval. */
+    /** Returns whether the cause may end soon, so that a check before the next interval is useful. */
     public boolean passes() {
         return switch (code) {
             case NODES_UNKNOWN,

@@ -99,7 +99,7 @@ record DiffFacts(
         return names;
     }
 
-    /** What was taken over of a topic's configs. */
+    /** Returns the record of the configs that were synced for a topic. */
     RecordValue.ConfigSync memory(String topic) {
         return memories.getOrDefault(topic, ConfigPlan.NOTHING_TAKEN);
     }

@@ -90,7 +90,7 @@ final class PromotionReport {
         return outcome(false, "mirror '" + mirror + "' does not exist any more", Map.of("code", "NO_MIRROR"));
     }
 
-    /** Why waiting would not help, empty if it may. */
+    /** Returns the outcome if waiting cannot help, or empty if it may. */
     static Optional<Outcome> unfit(PromotionFacts facts) {
         if (!facts.otherwise().isEmpty()) {
             Set<String> texts = new TreeSet<>();

@@ -27,7 +27,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * it skips. Confined to one thread; blocks. One instance per lease.
  */
 public final class DiscoveryJob {
-    /** What could not be done is tried again after that, then after waits that double up to the interval. */
+    /** The first retry backoff. It doubles up to the discovery interval. */
     private static final Duration SOONEST = Duration.ofSeconds(1);
 
     private final MirrorCalls calls;

@@ -40,7 +40,7 @@ final class DiscoveryNotes {
         topics.put(topic, why);
     }
 
-    /** Whether some of it may be over soon. */
+    /** Returns whether one of the causes may end soon. */
     boolean passing() {
         return Stream.of(whole, topics)
                 .flatMap(notes -> notes.values().stream())

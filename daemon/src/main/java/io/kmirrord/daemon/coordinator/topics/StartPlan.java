@@ -135,7 +135,7 @@ record StartPlan(
                         + request.generation() + "; start it again");
     }
 
-    /** What an operator names is started whole or not at all. */
+    /** Returns the refusal of the whole request, or null. Topics that an operator names start together or not at all. */
     private static @Nullable Refusal outright(StartScope scope, Map<String, Refusal> refused) {
         List<Refusal> named = refused.entrySet().stream()
                 .filter(entry -> scope.namesOutright(entry.getKey()))

@@ -38,7 +38,7 @@ final class StartReport {
         return started.isEmpty();
     }
 
-    /** What came of a creation. {@code why} is null if it is done. */
+    /** Records the result of a topic creation. {@code why} is null on success. */
     void created(String topic, @Nullable String why) {
         if (why == null) {
             created.add(topic);
@@ -47,7 +47,7 @@ final class StartReport {
         }
     }
 
-    /** Whether anything that was to be started is there to be mirrored, or may yet come. */
+    /** Returns whether a requested topic can be mirrored now or may appear later. */
     boolean done() {
         return (started.isEmpty() && (refused.isEmpty() || !skipped.isEmpty()))
                 || started.stream().anyMatch(topic -> !refused.containsKey(topic));

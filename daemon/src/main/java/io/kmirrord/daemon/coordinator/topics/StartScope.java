@@ -141,7 +141,7 @@ public final class StartScope {
         return missing;
     }
 
-    /** Whether the request itself names a topic, rather than a pattern or the mirror's definition. */
+    /** Returns whether the request itself names a topic, rather than a pattern or the mirror's definition. */
     boolean namesOutright(String topic) {
         return outright && includes.literals().contains(topic);
     }

@@ -117,7 +117,7 @@ final class TopicWrites {
                 new Fence(mirror, generation, Phase.PREPARING, -1, new TreeMap<>()));
     }
 
-    /** What a topic is created with was taken over from the source, so that it goes with it. */
+    /** Returns the record that marks the initial configs of a topic as synced, so that they follow the source. */
     static StateRecord taken(CreateTopic creation, long nowMs) {
         return new StateRecord(
                 new RecordKey.ConfigSync(

@@ -112,7 +112,7 @@ record WatchFacts(
                         partition -> isStopped(topic, new PartitionId(topic.mirror(), there.id(), partition.number())));
     }
 
-    /** Whether any partition of a topic ever had a state. */
+    /** Returns whether any partition of a topic ever had a state. */
     boolean lived(WatchedTopic topic) {
         return generations.keySet().stream()
                 .anyMatch(

@@ -54,7 +54,7 @@ public final class Watchdog {
         return unowned;
     }
 
-    /** How many partitions each mirror has at the destination, stopped topics left out, as seen last. */
+    /** Returns the last known partition count of each mirror at the destination, without stopped topics. */
     public Map<String, Integer> expected() {
         return expected;
     }

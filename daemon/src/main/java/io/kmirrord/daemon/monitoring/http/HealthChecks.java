@@ -38,7 +38,7 @@ public final class HealthChecks {
         return problems;
     }
 
-    /** Whether the daemon can mirror: reasons against it, empty if there are none. Pure. */
+    /** Returns the reasons that keep the daemon from mirroring, empty if there are none. Pure. */
     public static List<String> readiness(SnapshotCache.Reading reading) {
         DaemonSnapshot.BridgeHealth bridge = reading.snapshot().bridge();
         DaemonSnapshot.StateTopicHealth stateTopic = reading.snapshot().stateTopic();

@@ -64,7 +64,7 @@ final class MirrorLag {
         return millis;
     }
 
-    /** How long the source has not answered, in milliseconds; 0 while it answers. */
+    /** Returns how long the source has not answered, in milliseconds; 0 while it answers. */
     long sourceAwayMs() {
         return sourceAwayMs;
     }

@@ -54,7 +54,7 @@ public record AclFacts(
         return settings != null && settings.enabled() && mirroring && sourceClusterId != null;
     }
 
-    /** Whether a sync may change what was decided of other facts: nobody has changed the mirror since. */
+    /** Returns whether a plan made from other facts may be applied: nobody has changed the mirror since. */
     boolean stillSyncs(AclFacts before) {
         return syncs()
                 && before.settings() != null

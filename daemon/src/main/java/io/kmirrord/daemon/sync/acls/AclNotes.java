@@ -79,7 +79,7 @@ final class AclNotes {
                         + ", or unknown principals are not reported");
     }
 
-    /** What keeps a side's ACLs from being read. */
+    /** Returns the message for a cluster whose ACLs cannot be read. */
     static Skipped unreadable(boolean atSource, AclRefusal refusal) {
         String side = atSource ? "the source" : "this cluster";
         return switch (refusal.kind()) {

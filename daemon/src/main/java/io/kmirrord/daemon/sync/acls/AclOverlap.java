@@ -16,7 +16,7 @@ final class AclOverlap {
     private static final String EVERYONE = "User:*";
     private static final String RANGE = "/";
 
-    /** Who is allowed one of these is allowed to describe, too. */
+    /** Operations that imply DESCRIBE. */
     private static final Set<AclOperation> DESCRIBING =
             EnumSet.of(AclOperation.READ, AclOperation.WRITE, AclOperation.DELETE, AclOperation.ALTER);
 

@@ -99,7 +99,7 @@ public record AclPlan(
         return new AclPlan(wanted, added, removed, setBack, memory, skipped);
     }
 
-    /** Whether an ACL that is not synced changes nothing by that: it has no effect there, or an operator added it here. */
+    /** Returns whether skipping an ACL is harmless: it has no effect at the source, or an operator added it here. */
     private static boolean holdsHere(AclBinding acl, AclReason blocked, AclSituation situation) {
         return blocked == AclReason.WITHOUT_EFFECT
                 || (blocked != AclReason.ADDRESS_RANGE

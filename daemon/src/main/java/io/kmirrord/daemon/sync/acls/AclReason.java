@@ -23,7 +23,7 @@ public enum AclReason {
     UNSUPPORTED,
     /** The user that it is for exists at the source and not here. */
     PRINCIPAL_UNKNOWN,
-    /** Whether the users exist here is not known. */
+    /** The daemon cannot check that the users exist here. */
     USERS_UNREADABLE,
     NO_AUTHORIZER,
     /** The mirror's principal may not read ACLs at the source. */

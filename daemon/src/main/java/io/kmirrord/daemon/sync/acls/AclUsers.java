@@ -49,7 +49,7 @@ final class AclUsers {
         return users;
     }
 
-    /** Where the source does not list its users, a destination that has such users is taken to have all of them so. */
+    /** Returns whether a user is missing here. If the source lists no users and this cluster has some, all must be among them. */
     private static boolean isUnknown(String user, @Nullable Set<String> source, Set<String> here) {
         return !here.contains(user) && (source == null ? !here.isEmpty() : source.contains(user));
     }

@@ -125,7 +125,7 @@ public record AdminAcls(Supplier<CompletableFuture<Admin>> admin) implements Clu
         return answered(Answers.future(future), done -> Optional.empty(), Optional::of);
     }
 
-    /** What is no refusal fails the whole. */
+    /** Maps an answer or a refusal to a result. Any other error fails the future. */
     private static <T, V> CompletableFuture<V> answered(
             CompletableFuture<T> requested, Function<T, V> answer, Function<AclRefusal, V> refused) {
         return requested.handle((value, problem) -> {

@@ -21,7 +21,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 record DaemonRights(Set<String> topics, Set<String> principals) {
     private static final String ANY = "*";
     private static final String EVERYONE = "User:*";
-    /** What transactional ids of daemons begin with, followed by the name of the state topic. */
+    /** The prefix of the daemons' transactional ids. The name of the state topic follows it. */
     private static final String TRANSACTIONS = "kmirrord-";
 
     private static final Set<AclOperation> ON_TOPICS = EnumSet.of(AclOperation.ALL, AclOperation.WRITE);

@@ -67,7 +67,7 @@ record ConfigFacts(
         return new ConfigFacts(settings, now, elsewhere, outdated, reports);
     }
 
-    /** Whether a topic is still to be followed as it was before. */
+    /** Returns whether a topic is still to be followed as it was before. */
     boolean stillFollows(String name, @Nullable Topic before) {
         Topic topic = topics.get(name);
         return topic != null && before != null && topic.followed() && topic.generation() == before.generation();

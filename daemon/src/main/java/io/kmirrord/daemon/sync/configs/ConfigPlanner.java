@@ -124,7 +124,7 @@ final class ConfigPlanner {
         }
     }
 
-    /** Whether a change would let this copy keep less, and must not be made yet. */
+    /** Returns whether a change would let this copy keep less, and must not be made yet. */
     private boolean waits(String key, @Nullable String target) {
         String kept = now.here().effective(key);
         String left = target == null ? now.here().inherited().get(key) : target;

@@ -30,7 +30,7 @@ record ConfigRound(ConfigFacts facts, Map<String, ConfigPlan> plans, List<Skippe
                 .toList();
     }
 
-    /** What is to be recorded before anything else: topics that have remote storage by now, and those that have none any more. */
+    /** Returns the records of topics whose remote storage was switched on or off. They are written first. */
     static Map<String, ConfigSync> remoteStorage(ConfigFacts facts, Map<String, ConfigAnswer> here, long nowMs) {
         Map<String, ConfigSync> changed = new TreeMap<>();
         facts.topics().forEach((name, topic) -> {
@@ -119,7 +119,7 @@ record ConfigRound(ConfigFacts facts, Map<String, ConfigPlan> plans, List<Skippe
         return Objects.requireNonNull(plans.get(topic));
     }
 
-    /** What is to be recorded of a topic, null for nothing. */
+    /** Returns the record to write for a topic, or null. */
     @Nullable
     ConfigSync memory(String name) {
         ConfigFacts.Topic topic = facts.topics().get(name);

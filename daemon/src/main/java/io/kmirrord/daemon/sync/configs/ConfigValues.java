@@ -15,7 +15,7 @@ public final class ConfigValues {
     /** Names of cleanup policies in reports. */
     static final String CLEANUP = "cleanup.policy";
 
-    /** How large records may be. */
+    /** The config that limits the size of a batch. */
     static final String MAX_BYTES = "max.message.bytes";
 
     /** Keys whose value decides what is kept, and what is taken from producers. */
@@ -23,7 +23,7 @@ public final class ConfigValues {
             CLEANUP, "delete.retention.ms", MAX_BYTES, "min.compaction.lag.ms", "retention.bytes", "retention.ms");
 
     private static final Set<String> RETENTION = Set.of("retention.ms", "retention.bytes");
-    /** How long a compacted log keeps, beyond the last record of each key: any record at first, and what says that a key is gone. */
+    /** The configs that say how long a compacted log keeps overwritten records and tombstones. */
     private static final Set<String> COMPACTED = Set.of("min.compaction.lag.ms", "delete.retention.ms");
 
     private static final String DELETE = "delete";

@@ -52,7 +52,7 @@ public record InheritedConfig(String key, String there, String here, List<String
                 .toList();
     }
 
-    /** What the topic has of its own is followed, or was set here on purpose; what is excluded is meant to differ. */
+    /** Compares inherited values only. A topic's own config is synced or was set here on purpose; an excluded one may differ. */
     private static boolean isLess(ConfigSituation now, String key) {
         return now.settings().takes(key)
                 && !now.settings().overrides().containsKey(key)
@@ -71,14 +71,14 @@ public record InheritedConfig(String key, String there, String here, List<String
         return topics.size() > SHOWN ? shown + " and " + (topics.size() - SHOWN) + " more" : shown;
     }
 
-    /** What it comes to. */
+    /** Returns the effect of the difference, for operators. */
     public String consequence() {
         return key.equals(ConfigValues.MAX_BYTES)
                 ? "producers of larger records would be refused here after a failover"
                 : "less is kept here than at the source";
     }
 
-    /** What to do. */
+    /** Returns the remedy, for operators. */
     public String whatToDo() {
         return "what the source's brokers set is not taken over: set topic.config." + key
                 + " of the mirror for all of its topics, or the key on these topics here, which keeps it, or the default of"

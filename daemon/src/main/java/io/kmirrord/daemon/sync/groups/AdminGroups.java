@@ -46,7 +46,7 @@ public final class AdminGroups implements ClusterGroups {
     private final GroupType type;
     private final Supplier<CompletableFuture<Admin>> admin;
     /**
-     * Whether groups are requested together. Brokers before 3.0 answer one at a time, and Kafka's client then asks for
+     * True if groups are requested together. Brokers before 3.0 answer one at a time, and Kafka's client then asks for
      * one after the other with a back-off in between, which for many groups never ends in its time. Brokers that report
      * types are new enough.
      */
@@ -82,7 +82,7 @@ public final class AdminGroups implements ClusterGroups {
     }
 
     /**
-     * What a listed group is to those who ask for a type. Sources before 2.6 report no state and no type: they have
+     * Classifies a listed group for the requested type. Sources before 2.6 report no state and no type: they have
      * neither other kinds, nor is their state requested. A state that is new to us is one with members.
      */
     static GroupList.Kind kind(GroupType type, GroupListing group) {

@@ -16,7 +16,7 @@ public interface GroupCommits extends AutoCloseable {
     /** Takes the id over. Whatever is decided from now on must be of what is read from now on. */
     CompletableFuture<Void> begin();
 
-    /** Whether this one began, and was not found to be fenced since. */
+    /** Returns whether this one began, and was not found to be fenced since. */
     boolean holds();
 
     /**

@@ -60,7 +60,7 @@ record GroupFacts(
         reports = Map.copyOf(reports);
     }
 
-    /** Whether any of its groups is to be followed. */
+    /** Returns whether any of its groups is to be followed. */
     boolean mirrors() {
         return settings != null && states.containsValue(StateName.MIRRORING);
     }
@@ -88,17 +88,17 @@ record GroupFacts(
         return to == Long.MAX_VALUE ? -1 : to;
     }
 
-    /** What is recorded of a topic. */
+    /** Returns the group sync record of a topic. */
     RecordValue.GroupSync recorded(String topic) {
         return synced.getOrDefault(topic, RecordValue.GroupSync.NONE);
     }
 
-    /** Whether a partition had its first round, after which its groups go back only where the source's do. */
+    /** Returns whether a partition had its first round, after which its groups go back only where the source's do. */
     boolean begun(TopicPartition partition) {
         return recorded(partition.topic()).partitions().contains(partition.partition());
     }
 
-    /** Whether a group is recorded to have offsets of its own in a topic here. */
+    /** Returns whether a group is recorded to have offsets of its own in a topic here. */
     boolean ownPlace(String group, String topic) {
         List<String> own = recorded(topic).ownPlaces();
         return own.size() >= RecordValue.GroupSync.MOST_OWN_PLACES || own.contains(group);

@@ -54,7 +54,7 @@ record GroupPlan(
      * @param cutTo what the group was at beyond, of cuts that it has not followed; -1: it was not, or there was none
      */
     record Outcome(OffsetStatus status, long theirs, long cutTo) {
-        /** Whether what the source had is taken over, or known to be left. */
+        /** Returns whether the source's offset was synced or deliberately skipped. */
         boolean taken() {
             return theirs >= 0 && status != OffsetStatus.MEMBERS;
         }

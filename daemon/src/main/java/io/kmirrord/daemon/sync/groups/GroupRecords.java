@@ -64,7 +64,7 @@ final class GroupRecords {
         }
     }
 
-    /** Whether the group is where it was decided to be. */
+    /** Returns whether the group has the planned offset. */
     private boolean done(Pair pair, Outcome outcome) {
         return outcome.status() != OffsetStatus.MEMBERS
                 && (outcome.status() != OffsetStatus.COMMITTED || !refused.containsKey(pair.group()));
@@ -129,7 +129,7 @@ final class GroupRecords {
                 before.atMs());
     }
 
-    /** What was not seen this time still is. */
+    /** Returns whether a cut is still owed. It stays owed if this round did not see the group. */
     private boolean isStillOwed(String topic, CutOwed one) {
         Pair pair = new Pair(one.group(), new TopicPartition(topic, one.partition()));
         Outcome outcome = plan.outcomes().get(pair);

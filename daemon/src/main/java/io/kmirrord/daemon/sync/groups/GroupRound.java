@@ -140,7 +140,7 @@ record GroupRound(
     }
 
     /**
-     * Where groups may stand: also in what a copy lost of its beginning. It may be copied anew, and a group that was moved
+     * Returns the valid range for groups, including what a copy lost of its beginning. It may be copied anew, and a group that was moved
      * forward over the hole would skip it for good. A stop moves groups into the log.
      */
     private LogRange reached(TopicPartition partition, LogRange range, LogStarts kept) {
@@ -223,7 +223,7 @@ record GroupRound(
                 || committed(pair.group(), pair.partition()) != null;
     }
 
-    /** Whether it is not known where a group is here: it is none of ours any more, or could not be read. */
+    /** Returns whether a group's offset here is unknown: the group is no longer synced, or could not be read. */
     boolean isUnread(String group) {
         return !scope.means(group) || present.failed().containsKey(group);
     }

@@ -46,7 +46,7 @@ final class StopRound {
         return commits;
     }
 
-    /** What could not be read and may be in a moment; a group that our principal may not read stays as it is. */
+    /** Returns the failed reads that a retry may mend. A group that our principal may not read is skipped. */
     static List<String> unseen(GroupList local, GroupOffsets present, LogRanges logs) {
         List<String> unseen = new ArrayList<>(local.problems());
         present.unreadNow()

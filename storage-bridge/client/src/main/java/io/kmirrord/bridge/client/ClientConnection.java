@@ -151,7 +151,7 @@ final class ClientConnection {
         }
     }
 
-    /** What can't be read is a fault of the connection; a BridgeException here is a refusal that the bridge sent. */
+    /** Reads frames. An unreadable one is a fault of the connection; a BridgeException is a refusal that the bridge sent. */
     private FrameReader.Outcome readSome() throws IOException {
         try {
             return reader.read(channel);

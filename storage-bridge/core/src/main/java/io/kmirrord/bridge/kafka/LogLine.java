@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Adapter between the hooks and a broker line. Stateless, thread-safe. */
 public interface LogLine {
-    /** How far behind its offset the mark is searched for: one ABORT marker takes 78 bytes. */
+    /** The number of bytes after its offset that are searched for the mark. One ABORT marker takes 78 bytes. */
     int MARK_SEARCH_BYTES = 1 << 20;
 
     /** Returns the offset of the last record of a batch that a producer entry remembers. */

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 final class Refusals {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
 
-    /** How the client id of a coordinator's marker channel ends (TransactionMarkerChannelManager, 4.1 to 4.4). */
+    /** The client id suffix of a coordinator's marker channel (TransactionMarkerChannelManager, 4.1 to 4.4). */
     private static final String MARKER_SENDER = "-txn-marker-sender";
 
     private final LogLine line;
