@@ -3,6 +3,7 @@ package io.kmirrord.statetopic.reader;
 
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.Transactions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -13,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
@@ -48,7 +48,9 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
         return open(oldEnds)
                 .thenCompose(this::underWay)
                 // Listing waits for dead brokers. Meanwhile a producer may have begun its next transaction.
-                .thenCompose(ids -> open(oldEnds).thenCompose(found -> abort(found, ids)))
+                .thenCompose(ids -> ids.isEmpty()
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        : open(oldEnds).thenCompose(found -> abort(found, ids)))
                 .exceptionally(problem -> {
                     LOG.warn(
                             "Partitions {} of topic {} have records behind an open transaction, which cannot be aborted: {}",
@@ -120,22 +122,13 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
     }
 
     private CompletableFuture<Void> abort(Map<TopicPartition, List<ProducerState>> open, Set<Long> ids) {
-        if (!ids.isEmpty()) {
+        List<CompletableFuture<Void>> aborts = new ArrayList<>();
+        open.forEach((partition, producers) -> producers.stream()
+                .filter(producer -> ids.contains(producer.producerId()))
+                .forEach(producer -> aborts.add(Answers.future(Transactions.abort(admin, partition, producer)))));
+        if (!aborts.isEmpty()) {
             LOG.warn("Aborting transactions of producers {} in topic {}: they are past their timeout", ids, topic);
         }
-        return CompletableFuture.allOf(open.entrySet().stream()
-                .flatMap(partition -> partition.getValue().stream()
-                        .filter(producer -> ids.contains(producer.producerId()))
-                        .map(producer -> abort(partition.getKey(), producer)))
-                .toArray(CompletableFuture[]::new));
-    }
-
-    private CompletableFuture<Void> abort(TopicPartition partition, ProducerState producer) {
-        return Answers.future(admin.abortTransaction(new AbortTransactionSpec(
-                        partition,
-                        producer.producerId(),
-                        (short) producer.producerEpoch(),
-                        producer.coordinatorEpoch().orElse(0)))
-                .all());
+        return CompletableFuture.allOf(aborts.toArray(CompletableFuture[]::new));
     }
 }

@@ -7,6 +7,7 @@ import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.Transactions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +17,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
@@ -55,10 +55,8 @@ record AdminOpenTransactions(StateTopicConfig config) implements OpenTransaction
             Map<TopicPartition, KafkaFuture<Void>> aborts = new HashMap<>();
             describe(admin, partitions)
                     .forEach((partition, state) -> open(state, producerId)
-                            .ifPresent(producer -> aborts.put(
-                                    partition,
-                                    admin.abortTransaction(spec(partition, producer))
-                                            .all())));
+                            .ifPresent(
+                                    producer -> aborts.put(partition, Transactions.abort(admin, partition, producer))));
             Set<TopicPartition> aborted = await(aborts).keySet();
             if (!aborted.isEmpty()) {
                 LOG.info("Aborted the transaction that was left open in {}", aborted);
@@ -100,13 +98,5 @@ record AdminOpenTransactions(StateTopicConfig config) implements OpenTransaction
                     Problems.text(Problems.unwrap(failed.firstEntry().getValue())));
         }
         return answered;
-    }
-
-    private static AbortTransactionSpec spec(TopicPartition partition, ProducerState producer) {
-        return new AbortTransactionSpec(
-                partition,
-                producer.producerId(),
-                (short) producer.producerEpoch(),
-                producer.coordinatorEpoch().orElse(0));
     }
 }
