@@ -12,6 +12,8 @@
   <Loggers>
     <!-- Its client reports each refused connection; what it means is logged by the daemon itself. -->
     <Logger name="org.apache.kafka" level="ERROR"/>
+    <!-- Logs each partition where an abort fails. The daemon logs one line for all of them. -->
+    <Logger name="org.apache.kafka.clients.admin.internals.AbortTransactionHandler" level="OFF"/>
     <Logger name="io.netty" level="WARN"/>
     <Root level="INFO">
       <AppenderRef ref="stdout"/>

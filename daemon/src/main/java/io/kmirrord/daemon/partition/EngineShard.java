@@ -27,6 +27,7 @@ final class EngineShard implements AutoCloseable {
     private final EngineParts parts;
     private final Effects effects;
     private final CompactedTopics compacted;
+    private final RepeatedCauses causes = new RepeatedCauses();
     private final SplittableRandom random = new SplittableRandom();
     private final Map<PartitionId, PartitionActor> actors = new HashMap<>();
     private final Map<String, MirrorCopies> copies = new HashMap<>();
@@ -67,6 +68,7 @@ final class EngineShard implements AutoCloseable {
                             shared,
                             effects,
                             parts.metrics(),
+                            causes,
                             parts.observer(),
                             parts.nowMs(),
                             random));

@@ -54,6 +54,7 @@ final class PartitionActor {
     private final @Nullable MirrorCopies copies;
     private final Effects effects;
     private final EngineMetrics metrics;
+    private final RepeatedCauses causes;
     private final LongSupplier nowMs;
     private final RandomGenerator random;
     private final EffectQueue line;
@@ -84,6 +85,7 @@ final class PartitionActor {
             @Nullable MirrorCopies copies,
             Effects effects,
             EngineMetrics metrics,
+            RepeatedCauses causes,
             EffectObserver observer,
             LongSupplier nowMs,
             RandomGenerator random) {
@@ -92,6 +94,7 @@ final class PartitionActor {
         this.copies = copies;
         this.effects = effects;
         this.metrics = metrics;
+        this.causes = causes;
         this.nowMs = nowMs;
         this.random = random;
         state = new PartitionState.Unknown(partition.id());
@@ -136,11 +139,17 @@ final class PartitionActor {
             LOG.error("{} {}: {}; this is a defect of kmirrord, please report it", partition, before, step.reason());
         } else if (before == after || step.outcome() == Step.Outcome.IGNORE) {
             LOG.debug("{} {}: {} ({})", partition, after, step.reason(), event);
-        } else if (after == StateName.FAILED) {
+        } else if (step.next() instanceof PartitionState.Failed failed && isError(failed)) {
             LOG.error("{} {} -> {}: {}", partition, before, after, step.reason());
         } else {
             LOG.info("{} {} -> {}: {}", partition, before, after, step.reason());
         }
+    }
+
+    /** A failure that needs an operator is always an error. One that is retried is an error once for its cause. */
+    private boolean isError(PartitionState.Failed failed) {
+        String cause = partition.id().mirror() + " " + failed.failure().code();
+        return failed.nextRetryMs() < 0 || causes.shouldWarn(cause, System.nanoTime());
     }
 
     private CompletableFuture<Optional<Event>> run(Effect effect) {

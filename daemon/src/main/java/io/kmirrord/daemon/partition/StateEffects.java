@@ -29,6 +29,7 @@ final class StateEffects {
 
     private final StateTopic topic;
     private final StateWriter writer;
+    private final RepeatedCauses causes = new RepeatedCauses();
 
     StateEffects(StateTopic topic, StateWriter writer) {
         this.topic = topic;
@@ -60,12 +61,20 @@ final class StateEffects {
                 later(TIDY_AFTER_MS, () -> tidy(partition.id(), recorded));
                 done.complete(Optional.empty());
             } else if (isFinal(problem)) {
-                LOG.warn("{}: the state cannot be written any more: {}", partition, problem.getMessage());
+                warn(partition, "the state cannot be written any more", problem);
             } else {
-                LOG.warn("{}: the state was not written, tries again: {}", partition, problem.getMessage());
+                warn(partition, "the state was not written, tries again", problem);
                 later(RETRY_MS, () -> write(partition, record, recorded, done));
             }
         });
+    }
+
+    private void warn(MirrorPartition partition, String what, Throwable problem) {
+        if (causes.shouldWarn(what, System.nanoTime())) {
+            LOG.warn("{}: {}: {}", partition, what, problem.getMessage());
+        } else {
+            LOG.info("{}: {}: {}", partition, what, problem.getMessage());
+        }
     }
 
     private static void later(long delayMs, Runnable task) {

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
 /**
  * A partition that ought to be mirrored, or paused, and that no daemon acts for. Immutable.
  *
@@ -28,6 +33,24 @@ public record Unowned(String mirror, String topic, int partition, Reason reason,
         public long graceMs() {
             return graceMs;
         }
+    }
+
+    /** Returns one log line for each mirror and reason. It names the first partition and counts the others. */
+    static List<String> summary(List<Unowned> partitions) {
+        Map<String, List<Unowned>> byCause = new LinkedHashMap<>();
+        for (Unowned one : partitions) {
+            byCause.computeIfAbsent(one.mirror + " " + one.reason, cause -> new ArrayList<>())
+                    .add(one);
+        }
+        return byCause.values().stream()
+                .map(same -> same.get(0).line(same.size() - 1))
+                .toList();
+    }
+
+    private String line(int others) {
+        String line =
+                "mirror %s: %s-%s has no actor: %s".formatted(mirror, topic, partition < 0 ? "*" : partition, text);
+        return others == 0 ? line : line + " (and " + others + " more with reason " + reason + ")";
     }
 
     /** Identity of the condition while it lasts. */

@@ -9,7 +9,6 @@ import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
-    private static final int MOST_LINES = 20;
 
     private final CoordinatorParts parts;
     private final HeartbeatMonitor heartbeats;
@@ -181,19 +179,7 @@ public final class Watchdog {
         Set<Unowned.Key> before = unowned.stream().map(Unowned::key).collect(Collectors.toSet());
         List<Unowned> fresh =
                 now.stream().filter(one -> !before.contains(one.key())).toList();
-        fresh.stream()
-                .limit(MOST_LINES)
-                .forEach(one -> LOG.warn(
-                        "mirror {}: {}-{} has no actor: {}",
-                        one.mirror(),
-                        one.topic(),
-                        one.partition() < 0 ? "*" : one.partition(),
-                        one.text()));
-        if (fresh.size() > MOST_LINES) {
-            Map<Unowned.Reason, Integer> rest = new HashMap<>();
-            fresh.stream().skip(MOST_LINES).forEach(one -> rest.merge(one.reason(), 1, Integer::sum));
-            LOG.warn("and {} more partitions have no actor: {}", fresh.size() - MOST_LINES, rest);
-        }
+        Unowned.summary(fresh).forEach(LOG::warn);
         if (!unowned.isEmpty() && now.isEmpty()) {
             LOG.info("every partition that needs an actor has one again");
         }
