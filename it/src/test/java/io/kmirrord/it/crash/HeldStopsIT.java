@@ -105,7 +105,8 @@ class HeldStopsIT {
     private static void stopWhileHeld(String topic, String point, StateName held) throws Exception {
         site.awaitCrashes(Map.of(topic, point), StateName.MIRRORING);
         assertThat(site.missed()).isEmpty();
-        assertThat(site.state(topic).state()).isEqualTo(held);
+        // The daemon may die before the test has read its last record.
+        site.await(List.of(topic), held);
         fixture.source().nodes().forEach(KafkaNode::kill);
         site.request(List.of(topic), Desired.STOPPED);
         site.hold(false);
