@@ -5,24 +5,28 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the batches of a partition directory in order, across segments. A live log may grow meanwhile: what is there
- * when a segment's end is reached counts, and an unfinished batch at the very end of the log is not seen. Not thread
- * safe.
+ * when a segment's end is reached counts, and an unfinished batch at the very end of the log is not seen. All segments
+ * are opened at once, so that retention or a cleaner may delete them meanwhile. Not thread-safe.
  */
 public final class BatchCursor implements AutoCloseable {
 
     /** Larger than any batch that a broker takes (message.max.bytes is an int, but nobody sets that). */
     private static final int MAX_BATCH_BYTES = 512 << 20;
 
+    private static final int OPEN_ATTEMPTS = 10;
+
     private final List<Path> segments;
-    private int segmentIndex = -1;
-    private @Nullable FileChannel channel;
+    private final List<FileChannel> channels = new ArrayList<>();
+    private int segmentIndex;
     private long position;
     private long endOffset;
 
@@ -33,7 +37,21 @@ public final class BatchCursor implements AutoCloseable {
 
     /** Opens a partition directory at its first batch. */
     public static BatchCursor open(Path directory) throws IOException {
-        return new BatchCursor(SegmentFiles.list(directory));
+        for (int attempt = 1; ; attempt++) {
+            BatchCursor cursor = new BatchCursor(SegmentFiles.list(directory));
+            try {
+                for (Path segment : cursor.segments) {
+                    cursor.channels.add(FileChannel.open(segment, StandardOpenOption.READ));
+                }
+                return cursor;
+            } catch (IOException e) {
+                cursor.close();
+                // The broker may have deleted a segment since the listing.
+                if (!(e instanceof NoSuchFileException) || attempt == OPEN_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Returns the base offset of the first segment. */
@@ -53,16 +71,13 @@ public final class BatchCursor implements AutoCloseable {
      */
     public @Nullable LogBatch next() throws IOException {
         while (true) {
-            FileChannel open = channel;
-            if (open != null) {
-                LogBatch batch = read(open);
-                if (batch != null) {
-                    return batch;
-                }
+            LogBatch batch = read(channels.get(segmentIndex));
+            if (batch != null || segmentIndex == segments.size() - 1) {
+                return batch;
             }
-            if (!openNextSegment()) {
-                return null;
-            }
+            segmentIndex++;
+            position = 0;
+            endOffset = Math.max(endOffset, SegmentFiles.baseOffset(segments.get(segmentIndex)));
         }
     }
 
@@ -100,19 +115,6 @@ public final class BatchCursor implements AutoCloseable {
         return null;
     }
 
-    private boolean openNextSegment() throws IOException {
-        if (segmentIndex == segments.size() - 1) {
-            return false;
-        }
-        close();
-        segmentIndex++;
-        Path segment = segments.get(segmentIndex);
-        channel = FileChannel.open(segment, StandardOpenOption.READ);
-        position = 0;
-        endOffset = Math.max(endOffset, SegmentFiles.baseOffset(segment));
-        return true;
-    }
-
     private static ByteBuffer readFully(FileChannel channel, long at, int size) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(size);
         while (buffer.hasRemaining()) {
@@ -125,9 +127,8 @@ public final class BatchCursor implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (channel != null) {
+        for (FileChannel channel : channels) {
             channel.close();
-            channel = null;
         }
     }
 }

@@ -54,6 +54,20 @@ class LogComparisonTest {
     }
 
     @Test
+    void aCursorReadsSegmentsThatTheBrokerDeletesMeanwhile() throws IOException {
+        try (BatchCursor cursor = BatchCursor.open(left)) {
+            Files.delete(left.resolve(SegmentWriter.name(0)));
+            Files.delete(left.resolve(SegmentWriter.name(20)));
+
+            for (int batch = 0; batch < 8; batch++) {
+                assertThat(cursor.next()).isNotNull();
+            }
+            assertThat(cursor.next()).isNull();
+            assertThat(cursor.endOffset()).isEqualTo(40);
+        }
+    }
+
+    @Test
     void aFlippedByteIsFoundAtItsPlaceAndItsCrcDoesNotFit() throws IOException {
         change(right, 20, bytes -> bytes[BATCH + 70] ^= 1);
 
