@@ -47,12 +47,6 @@
       <groupId>org.apache.logging.log4j</groupId>
       <artifactId>log4j-slf4j2-impl</artifactId>
     </dependency>
-    <!-- Its log configuration is tested beside that of mirrorctl. -->
-    <dependency>
-      <groupId>io.kmirrord</groupId>
-      <artifactId>kmirrord-daemon</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
   <build>
     <resources>

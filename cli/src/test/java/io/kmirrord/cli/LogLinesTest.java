@@ -3,7 +3,7 @@ package io.kmirrord.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
+import java.nio.file.Path;
 import java.util.Objects;
 import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.core.Appender;
@@ -22,7 +22,7 @@ final class LogLinesTest {
     private static String logged(String file, String appender, Throwable thrown) {
         try (LoggerContext context = new LoggerContext("test")) {
             Configuration configuration = ConfigurationFactory.getInstance()
-                    .getConfiguration(context, "test", URI.create("classpath:" + file));
+                    .getConfiguration(context, "test", Path.of(file).toUri());
             configuration.initialize();
             return ((Appender) Objects.requireNonNull(configuration.getAppender(appender)))
                     .getLayout()
@@ -37,7 +37,10 @@ final class LogLinesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"io/kmirrord/cli/log4j2-mirrorctl.properties, err", "log4j2.xml, stdout"})
+    @CsvSource({
+        "src/main/resources/io/kmirrord/cli/log4j2-mirrorctl.properties, err",
+        "../daemon/src/main/resources/log4j2.xml, stdout"
+    })
     void aNameForgesNoLineAndSteersNoTerminal(String file, String appender) {
         String text = logged(file, appender, new IllegalStateException(FORGED, new IllegalArgumentException(FORGED)));
         assertThat(text.lines().filter(line -> line.matches("[0-9].*"))).hasSize(1);
