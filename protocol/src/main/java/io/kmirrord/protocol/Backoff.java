@@ -20,7 +20,7 @@ public record Backoff(Duration min, Duration max) {
     }
 
     /**
-     * How long to wait after a number of failures in a row: min doubled each time up to max, of which the upper half is
+     * Returns the wait after a number of failures in a row: min doubled each time up to max, of which the upper half is
      * random, so that clients that lost the same broker do not come back together.
      *
      * @param failures 0 or more; 0 is no wait

@@ -109,7 +109,7 @@ public final class RecordBatches {
     }
 
     /**
-     * Whether the checksum of a batch fits its bytes. Says nothing about offset and leader epoch
+     * Returns whether the checksum of a batch fits its bytes. Says nothing about offset and leader epoch
      * (hazards.md#corrupt-leader-epoch).
      */
     public static boolean checksumFits(ByteBuf records, BatchHeader header) {

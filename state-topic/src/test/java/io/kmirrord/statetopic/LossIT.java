@@ -40,7 +40,7 @@ final class LossIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();
 
-    private static final class Told implements StateTopic.Listener {
+    private static final class Reports implements StateTopic.Listener {
         private final List<Health> healths = new CopyOnWriteArrayList<>();
 
         @Override
@@ -60,11 +60,11 @@ final class LossIT {
         assertThat(records).as("with the format's").isEqualTo(3);
     }
 
-    private static void lost(StateTopic topic, StateWriter writer, Told told, String... texts) {
+    private static void lost(StateTopic topic, StateWriter writer, Reports reported, String... texts) {
         Waiting.until("LOST", () -> topic.health().state() == State.LOST);
         assertThat(topic.health().text()).contains(texts).contains("mirrorctl state import");
-        Waiting.until("the listener is told", () -> told.healths.contains(topic.health()));
-        assertThat(told.healths.get(0)).isEqualTo(Health.HEALTHY);
+        Waiting.until("the listener is notified", () -> reported.healths.contains(topic.health()));
+        assertThat(reported.healths.get(0)).isEqualTo(Health.HEALTHY);
         assertThat(reason(writer.write(List.of(Samples.beat(1, 9))))).isEqualTo(Reason.LOST);
         assertThat(reason(topic.readToEnd(view -> true))).isEqualTo(Reason.LOST);
         boolean known = get(topic.read(view -> view.mirror("west").isPresent()));
@@ -74,30 +74,30 @@ final class LossIT {
     @Test
     void aDeletedTopicIsLost() {
         StateTopicConfig config = SHARED.config("deleted");
-        Told told = new Told();
+        Reports reported = new Reports();
         try (StateTopic topic = SHARED.open(config);
                 StateWriter writer = StateClients.transactionalWriter(config, topic, 1)) {
-            topic.listen(told);
+            topic.listen(reported);
             writeAndRead(topic, writer);
             SHARED.delete(config.stateTopic());
-            lost(topic, writer, told, "was deleted");
+            lost(topic, writer, reported, "was deleted");
         }
     }
 
     @Test
     void aTopicThatWasReplacedByAnotherOfItsNameIsLost() {
         StateTopicConfig config = SHARED.config("replaced");
-        Told told = new Told();
+        Reports reported = new Reports();
         try (StateTopic topic = SHARED.open(config);
                 StateWriter writer = StateClients.transactionalWriter(config, topic, 1)) {
-            topic.listen(told);
+            topic.listen(reported);
             writeAndRead(topic, writer);
             SHARED.delete(config.stateTopic());
             try (StateTopic another = SHARED.open(config)) {
                 lost(
                         topic,
                         writer,
-                        told,
+                        reported,
                         "was replaced",
                         topic.topicId().toString(),
                         another.topicId().toString());
@@ -142,15 +142,15 @@ final class LossIT {
     @Test
     void recordsDeletedByHandAreALoss() {
         StateTopicConfig config = SHARED.config("trimmed");
-        Told told = new Told();
+        Reports reported = new Reports();
         try (StateTopic topic = SHARED.open(config);
                 StateWriter writer = StateClients.transactionalWriter(config, topic, 1)) {
-            topic.listen(told);
+            topic.listen(reported);
             writeAndRead(topic, writer);
             SHARED.set(config.stateTopic(), "cleanup.policy", "delete");
             TopicPartition partition = new TopicPartition(config.stateTopic(), 7);
             Waiting.until("records are deleted", () -> deleted(partition));
-            lost(topic, writer, told, "records of partition 7", "were deleted");
+            lost(topic, writer, reported, "records of partition 7", "were deleted");
         }
     }
 
@@ -176,15 +176,15 @@ final class LossIT {
         try (RawRecords raw = new RawRecords(config)) {
             raw.writeMagic();
         }
-        Told told = new Told();
+        Reports reported = new Reports();
         try (StateTopic topic = get(StateClients.open(config, false));
                 StateWriter writer = StateClients.plainWriter(config, topic)) {
-            topic.listen(told);
+            topic.listen(reported);
             writeAndRead(topic, writer);
             owner.kill();
             empty(owner.logDirs().get(0).resolve(config.stateTopic() + "-7"));
             owner.start();
-            lost(topic, writer, told, "records vanished", "partition " + config.stateTopic() + "-7");
+            lost(topic, writer, reported, "records vanished", "partition " + config.stateTopic() + "-7");
         }
     }
 

@@ -174,7 +174,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
     }
 
     /**
-     * Whether a log must begin anew where the source does. Below that nothing can be fetched, and what a log knows of
+     * Returns whether a log must begin anew where the source does. Below that nothing can be fetched, and what a log knows of
      * transactions from before a hole is wrong behind it. An empty log above it was written by clients, and retention removed
      * that: the end of a copy it is not, and the source may hold other records below it. An epoch that is left of theirs may be
      * above those of the source's records; one that only a follower has left keeps it from fetching, until the log begins anew.

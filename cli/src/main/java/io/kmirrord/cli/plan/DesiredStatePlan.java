@@ -129,7 +129,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
     }
 
     /**
-     * Whether an agreement to overwrite logs still holds: until every partition is copied, and never for a copy that failed since the
+     * Returns whether an agreement to overwrite logs still holds: until every partition is copied, and never for a copy that failed since the
      * source removed tombstones. Nobody agreed to that when the topic was started.
      */
     private static boolean mayOverwrite(Collection<Recorded> states) {

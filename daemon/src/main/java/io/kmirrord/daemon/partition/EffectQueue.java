@@ -38,7 +38,7 @@ final class EffectQueue {
     private record Requested(PartitionState by, List<Effect> effects) {}
 
     /**
-     * Makes a line.
+     * Makes an empty queue.
      *
      * @param runner called on the queue
      * @param sink called on the queue

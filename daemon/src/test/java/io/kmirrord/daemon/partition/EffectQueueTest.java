@@ -38,7 +38,7 @@ final class EffectQueueTest {
     private final EventQueue queue = new EventQueue("kmirrord-shard-0");
     private final List<Effect> begun = new ArrayList<>();
     private final List<CompletableFuture<Optional<Event>>> answers = new ArrayList<>();
-    private final List<Event> told = new ArrayList<>();
+    private final List<Event> reported = new ArrayList<>();
     private final EffectQueue line = new EffectQueue(
             queue,
             effect -> {
@@ -48,7 +48,7 @@ final class EffectQueueTest {
                 return answer;
             },
             problem -> new Failure(FailureCode.UNEXPECTED, String.valueOf(problem.getMessage())),
-            told::add,
+            reported::add,
             PARTITION,
             new EffectObserver() {
                 @Override
@@ -90,10 +90,10 @@ final class EffectQueueTest {
         assertThat(begun).containsExactly(FENCE);
         answer(0, new Event.FencePut(ONE, -1));
         assertThat(begun).containsExactly(FENCE, DESCRIBE);
-        assertThat(told).as("only the last one of a list tells").isEmpty();
+        assertThat(reported).as("only the last one of a list tells").isEmpty();
         Event last = new Event.BarrierReached(ONE);
         answer(1, last);
-        assertThat(told).containsExactly(last);
+        assertThat(reported).containsExactly(last);
     }
 
     @Test
@@ -105,7 +105,7 @@ final class EffectQueueTest {
         assertThat(begun).containsExactly(FENCE, STOP);
         Event stopped = new Event.FetcherStopped(TWO);
         answer(1, stopped);
-        assertThat(told).as("a timer behind it has no answer of its own").endsWith(stopped);
+        assertThat(reported).as("a timer behind it has no answer of its own").endsWith(stopped);
         assertThat(begun).endsWith(RETRY);
     }
 
@@ -114,7 +114,7 @@ final class EffectQueueTest {
         run(() -> line.add(STATE, List.of(FENCE, DESCRIBE)));
         run(() -> line.add(STATE, List.of(STOP)));
         run(() -> answers.get(0).completeExceptionally(new IllegalStateException("no")));
-        assertThat(told).containsExactly(new Event.EffectFailed(ONE, new Failure(FailureCode.UNEXPECTED, "no")));
+        assertThat(reported).containsExactly(new Event.EffectFailed(ONE, new Failure(FailureCode.UNEXPECTED, "no")));
         assertThat(begun).containsExactly(FENCE, STOP);
     }
 
@@ -123,7 +123,7 @@ final class EffectQueueTest {
         run(() -> line.add(STATE, List.of(FENCE, DESCRIBE)));
         run(line::abandon);
         answer(0, new Event.FencePut(ONE, -1));
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
         assertThat(begun).containsExactly(FENCE);
         run(() -> line.add(STATE, List.of(STOP)));
         assertThat(begun).containsExactly(FENCE, STOP);
@@ -149,6 +149,6 @@ final class EffectQueueTest {
         run(line::abandon);
         answer(0, new Event.FencePut(ONE, -1));
         assertThat(observed).containsExactly("before m/t-0 UNKNOWN PutFence", "after m/t-0 UNKNOWN PutFence");
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
     }
 }

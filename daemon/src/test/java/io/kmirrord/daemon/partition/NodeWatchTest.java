@@ -20,8 +20,8 @@ final class NodeWatchTest {
     private static final TopicIdPartition B0 = new TopicIdPartition(new UUID(2, 2), 0);
 
     private final EventQueue queue = new EventQueue("kmirrord-shard-0");
-    private final List<LocalLeadership> told = new ArrayList<>();
-    private final NodeWatch watch = new NodeWatch(queue, told::addAll);
+    private final List<LocalLeadership> reported = new ArrayList<>();
+    private final NodeWatch watch = new NodeWatch(queue, reported::addAll);
 
     @AfterEach
     void close() {
@@ -36,11 +36,11 @@ final class NodeWatchTest {
         watch.onUpdate(new Response.WatchUpdate(snapshot, 1, -1, List.of(changed), List.of()));
     }
 
-    private List<LocalLeadership> told() {
+    private List<LocalLeadership> reported() {
         CompletableFuture<List<LocalLeadership>> all = new CompletableFuture<>();
         queue.post(() -> {
-            all.complete(List.copyOf(told));
-            told.clear();
+            all.complete(List.copyOf(reported));
+            reported.clear();
         });
         return all.join();
     }
@@ -48,30 +48,32 @@ final class NodeWatchTest {
     @Test
     void tellsLeadershipsOnce() {
         update(true, replica(A0, "a", true, 5), replica(A1, "a", false, 5), replica(B0, "b", true, 5));
-        assertThat(told()).containsExactlyInAnyOrder(new LocalLeadership(A0, "a", 5), new LocalLeadership(B0, "b", 5));
+        assertThat(reported())
+                .containsExactlyInAnyOrder(new LocalLeadership(A0, "a", 5), new LocalLeadership(B0, "b", 5));
         update(false, replica(A0, "a", true, 5));
-        assertThat(told()).isEmpty();
+        assertThat(reported()).isEmpty();
         update(false, replica(A0, "a", true, 6), replica(A1, "a", true, 6));
-        assertThat(told()).containsExactlyInAnyOrder(new LocalLeadership(A0, "a", 6), new LocalLeadership(A1, "a", 6));
+        assertThat(reported())
+                .containsExactlyInAnyOrder(new LocalLeadership(A0, "a", 6), new LocalLeadership(A1, "a", 6));
         update(false, replica(A0, "a", false, 7));
-        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", LocalLeadership.NOT_LED));
+        assertThat(reported()).containsExactly(new LocalLeadership(A0, "a", LocalLeadership.NOT_LED));
     }
 
     @Test
     void aSnapshotForgetsWhatItDoesNotName() {
         update(true, replica(A0, "a", true, 5), replica(A1, "a", true, 5));
-        told();
+        reported();
         update(true, replica(A1, "a", true, 5));
-        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", LocalLeadership.NOT_LED));
+        assertThat(reported()).containsExactly(new LocalLeadership(A0, "a", LocalLeadership.NOT_LED));
     }
 
     @Test
     void aLostConnectionIsTheLossOfEveryLeadership() {
         update(true, replica(A0, "a", true, 5));
-        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", 5));
+        assertThat(reported()).containsExactly(new LocalLeadership(A0, "a", 5));
         watch.onDisconnected();
-        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", LocalLeadership.NOT_LED));
+        assertThat(reported()).containsExactly(new LocalLeadership(A0, "a", LocalLeadership.NOT_LED));
         update(true, replica(A0, "a", true, 5));
-        assertThat(told()).containsExactly(new LocalLeadership(A0, "a", 5));
+        assertThat(reported()).containsExactly(new LocalLeadership(A0, "a", 5));
     }
 }

@@ -44,7 +44,7 @@ final class SalvageTest {
 
     private final FakeBridge bridge = new FakeBridge();
     private final AtomicLong free = new AtomicLong(1L << 40);
-    private final AtomicInteger told = new AtomicInteger();
+    private final AtomicInteger reported = new AtomicInteger();
     private final List<Long> readFrom = new ArrayList<>();
     private SalvageStore store;
     private Salvage salvage;
@@ -52,7 +52,7 @@ final class SalvageTest {
     @BeforeEach
     void make() {
         store = new SalvageStore(dir, new SalvageStore.Owner(1, "host-1"), folder -> free.get(), () -> 7);
-        salvage = new Salvage(store, told::incrementAndGet, new BridgeEffects(bridge), Runnable::run);
+        salvage = new Salvage(store, reported::incrementAndGet, new BridgeEffects(bridge), Runnable::run);
         bridge.rule(request -> request instanceof Request.Read read ? batchAt(read.offset()) : null);
     }
 
@@ -100,14 +100,14 @@ final class SalvageTest {
         assertThat(manifest.value().records()).isEqualTo(10);
         assertThat(manifest.value().endOffset()).isEqualTo(74);
         assertThat(manifest.value().reason()).isEqualTo(SalvageReason.ULE_RECOVERY);
-        assertThat(told).hasValue(1);
+        assertThat(reported).hasValue(1);
     }
 
     @Test
     void nothingToSaveLeavesNoFiles() throws IOException {
         assertThat(save(74)).isEqualTo(new Salvage.Saved(74, 0, 0));
         assertThat(files()).isEmpty();
-        assertThat(told).hasValue(0);
+        assertThat(reported).hasValue(0);
     }
 
     @Test
@@ -131,7 +131,7 @@ final class SalvageTest {
         });
         assertThatThrownBy(() -> save(60)).satisfies(thrown -> isSalvageFailure(thrown, "0 bytes are free"));
         assertThat(files()).isEmpty();
-        assertThat(told).hasValue(0);
+        assertThat(reported).hasValue(0);
     }
 
     /** Taken for the end of the log, it would let the cut remove what was not saved. */

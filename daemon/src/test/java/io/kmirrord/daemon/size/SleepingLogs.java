@@ -39,8 +39,8 @@ final class SleepingLogs {
 
     private record Place(Uuid topic, int partition) {}
 
-    /** @param told high watermark of the last answer for the partition, -1 for none */
-    private record Asked(long offset, int maxBytes, long told) {}
+    /** @param reported high watermark of the last answer for the partition, -1 for none */
+    private record Asked(long offset, int maxBytes, long reported) {}
 
     SleepingLogs(int port, int topics, int partitionsEach, int bytesEach) {
         batch = MemoryRecords.withRecords(0, Compression.NONE, EPOCH, new SimpleRecord(new byte[bytesEach]));
@@ -144,7 +144,7 @@ final class SleepingLogs {
         for (Map.Entry<Place, Asked> entry : asked.entrySet()) {
             Asked one = entry.getValue();
             boolean data = one.offset() < end && bytes + batch.sizeInBytes() <= maxBytes;
-            if (!data && (one.told() == end || one.offset() < end)) {
+            if (!data && (one.reported() == end || one.offset() < end)) {
                 continue;
             }
             bytes += data ? batch.sizeInBytes() : 0;

@@ -130,10 +130,10 @@ class AclSyncIT {
                 .isTrue();
     }
 
-    private static void awaitTold(String words, boolean told) {
-        assertThat(Poll.until(SOON, () -> fixture.notSynced().contains(words) == told))
-                .as(() ->
-                        words + ": told should be " + told + " in " + fixture.notSynced() + "\n" + fixture.daemonLogs())
+    private static void awaitReported(String words, boolean reported) {
+        assertThat(Poll.until(SOON, () -> fixture.notSynced().contains(words) == reported))
+                .as(() -> words + ": reported should be " + reported + " in " + fixture.notSynced() + "\n"
+                        + fixture.daemonLogs())
                 .isTrue();
     }
 
@@ -199,9 +199,9 @@ class AclSyncIT {
         there.put(read("known-a", "User:known"));
         mirroring();
         awaitHere("known-", read("known-a", "User:known"));
-        awaitTold("principal User:known has ACLs that are synced and no SCRAM credential here", true);
+        awaitReported("principal User:known has ACLs that are synced and no SCRAM credential here", true);
         here.user("known");
-        awaitTold("PRINCIPAL_UNKNOWN", false);
+        awaitReported("PRINCIPAL_UNKNOWN", false);
     }
 
     @Test
@@ -213,7 +213,7 @@ class AclSyncIT {
         there.put(MAY_NOT_DESCRIBE);
         try {
             there.put(read("denied-b", "User:app"));
-            awaitTold("grant DESCRIBE on the cluster to the mirror's principal there (SOURCE_UNAUTHORIZED)", true);
+            awaitReported("grant DESCRIBE on the cluster to the mirror's principal there (SOURCE_UNAUTHORIZED)", true);
             assertThat(here.on("denied-")).containsExactly(before);
             try (var producer = Clients.plain(fixture.source().bootstrapServers(), "all")) {
                 Clients.send(producer, PACER, 0, "goes on");
@@ -223,7 +223,7 @@ class AclSyncIT {
             there.take(MAY_NOT_DESCRIBE);
         }
         awaitHere("denied-", before, read("denied-b", "User:app"));
-        awaitTold("SOURCE_UNAUTHORIZED", false);
+        awaitReported("SOURCE_UNAUTHORIZED", false);
     }
 
     @Test

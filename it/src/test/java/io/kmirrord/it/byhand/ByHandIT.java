@@ -87,7 +87,7 @@ class ByHandIT {
         return sync;
     }
 
-    private static void awaitTold(String... words) {
+    private static void awaitReported(String... words) {
         assertThat(Poll.until(SOON, () -> {
                     sync();
                     return List.of(words).stream().allMatch(fixture.notSynced()::contains);
@@ -109,11 +109,11 @@ class ByHandIT {
 
     @Test
     @DisplayName(
-            "Manual changes: a mirror topic that is deleted here is told, not created again, and copied anew by stop and start")
+            "Manual changes: a mirror topic that is deleted here is reported, not created again, and copied anew by stop and start")
     void aTopicIsDeleted() throws Exception {
         mirrored("deleted");
         admin.deleteTopics(List.of("deleted")).all().get();
-        awaitTold("topic deleted topic 'deleted' was deleted at the destination and is not created again");
+        awaitReported("topic deleted topic 'deleted' was deleted at the destination and is not created again");
         assertThat(exists("deleted")).isFalse();
         Console stop = Console.at(fixture.destination(), "stop", fixture.mirror(), "--topics", "deleted");
         assertThat(stop.exitCode()).as(stop.out() + stop.err()).isEqualTo(ExitCode.OK);
@@ -125,14 +125,15 @@ class ByHandIT {
     }
 
     @Test
-    @DisplayName("Manual changes: a topic made here under the name of one that was deleted is its clients', and told")
+    @DisplayName(
+            "Manual changes: a topic made here under the name of one that was deleted is its clients', and reported")
     void anotherTopicHasItsName() throws Exception {
         mirrored("replaced");
         admin.deleteTopics(List.of("replaced")).all().get();
         assertThat(Poll.until(SOON, () -> !exists("replaced"))).isTrue();
         Records.create(fixture.destination(), "replaced", 1, 1);
         Records.write(fixture.destination(), "replaced", 1, 10);
-        awaitTold("topic 'replaced' was deleted at the destination, and another topic has its name");
+        awaitReported("topic 'replaced' was deleted at the destination, and another topic has its name");
         Records.write(fixture.source(), "replaced", 1, 100);
         sync();
         Records.write(fixture.destination(), "replaced", 1, 10);
@@ -227,7 +228,7 @@ class ByHandIT {
                         SOON, () -> here.offset("back", partition) == 500 && here.offset("dropped", partition) == 500))
                 .as(() -> here.all("back") + " " + here.all("dropped"))
                 .isTrue();
-        awaitTold("group ahead");
+        awaitReported("group ahead");
         assertThat(here.offset("ahead", partition)).isEqualTo(900);
         there.commit("ahead", partition, 950);
         assertThat(Poll.until(SOON, () -> here.offset("ahead", partition) == 950))

@@ -76,7 +76,7 @@ class TopicConfigsIT {
                 .isTrue();
     }
 
-    private static void awaitTold(String words) {
+    private static void awaitReported(String words) {
         assertThat(Poll.until(SOON, () -> fixture.notSynced().contains(words)))
                 .as(() -> words + " is not in " + fixture.notSynced() + "\n" + fixture.daemonLogs())
                 .isTrue();
@@ -138,22 +138,23 @@ class TopicConfigsIT {
         assertThat(here.own("small-segments")).isEqualTo(Map.of("retention.ms", DAY, "segment.ms", HOUR));
         Records.write(fixture.source(), "small-segments", 1, 10);
         fixture.awaitMirrored(List.of("small-segments"));
-        awaitTold("config small-segments segment.bytes cannot become 20000 here");
+        awaitReported("config small-segments segment.bytes cannot become 20000 here");
     }
 
     @Test
     @Tag("long")
     @DisplayName(
-            "Source data loss: what lets the copy keep less waits, is told, and is not applied once it is taken back")
+            "Source data loss: what lets the copy keep less waits, is reported, and is not applied once it is taken back")
     void aShorterRetentionWaits() {
         mirrored("shrinks", Map.of("retention.ms", DAY));
         mirrored("mistaken", Map.of("cleanup.policy", "compact"));
         mirrored("events", Map.of());
         there.set("shrinks", Map.of("retention.ms", HOUR));
         there.set("mistaken", Map.of("cleanup.policy", "delete", "max.message.bytes", "70000"));
-        awaitTold("config shrinks retention.ms is " + HOUR + " at the source, " + DAY + " here: less would be kept");
+        awaitReported(
+                "config shrinks retention.ms is " + HOUR + " at the source, " + DAY + " here: less would be kept");
         there.set("events", Map.of("cleanup.policy", "compact", "max.message.bytes", "70000"));
-        awaitTold("config events cleanup.policy is compact at the source, delete here: less would be kept");
+        awaitReported("config events cleanup.policy is compact at the source, delete here: less would be kept");
         awaitHere("events", Map.of("segment.ms", HOUR, "max.message.bytes", "70000"));
         there.remove("events", "cleanup.policy");
         assertThat(Poll.until(SOON, () -> memory("events").shrinks().isEmpty())).isTrue();
@@ -184,11 +185,11 @@ class TopicConfigsIT {
             there.set("odd", Map.of("segment.bytes", "20000"));
         }
         awaitHere("odd", Map.of("segment.ms", HOUR, "compression.type", "lz4"));
-        awaitTold("topic odd the source may elect a leader that lacks records");
-        awaitTold("config max.message.bytes is 2000000 by default at the source, 1048588 here: producers of larger"
+        awaitReported("topic odd the source may elect a leader that lacks records");
+        awaitReported("config max.message.bytes is 2000000 by default at the source, 1048588 here: producers of larger"
                 + " records would be refused here after a failover");
         if (old) {
-            awaitTold("config odd segment.bytes cannot become 20000 here");
+            awaitReported("config odd segment.bytes cannot become 20000 here");
         }
         RecordValue.ConfigSync before = memory("odd");
         for (String bytes : List.of("50000", "60000", "70000")) {

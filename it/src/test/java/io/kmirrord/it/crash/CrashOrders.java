@@ -59,13 +59,13 @@ final class CrashOrders implements EffectObserver {
     }
 
     @Override
-    public void begins(MirrorPartition place, EffectName effect) {
-        reached(place.topic(), CrashPlan.before(effect.toString()));
+    public void begins(MirrorPartition partition, EffectName effect) {
+        reached(partition.topic(), CrashPlan.before(effect.toString()));
     }
 
     @Override
-    public void ended(MirrorPartition place, EffectName effect) {
-        reached(place.topic(), CrashPlan.after(effect.toString()));
+    public void ended(MirrorPartition partition, EffectName effect) {
+        reached(partition.topic(), CrashPlan.after(effect.toString()));
     }
 
     private void reached(String topic, String point) {

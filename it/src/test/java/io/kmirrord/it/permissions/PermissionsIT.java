@@ -120,14 +120,14 @@ class PermissionsIT {
      * The partition itself reports a refused fetch, as soon as it fetches. The first round reports the others
      * that begins after the change: one is made, and nothing is awaited after it.
      */
-    private static void requireTold(MirrorFixture mirror, Right right, String name, boolean told) {
-        awaitRefused(right, name, told);
+    private static void requireReported(MirrorFixture mirror, Right right, String name, boolean reported) {
+        awaitRefused(right, name, reported);
         boolean partition = right == Right.READ_TOPIC || right.isOfState();
         boolean is = partition
-                ? Poll.until(SOON, () -> isFailed(mirror, right, name) == told)
-                : isListed(right, name, afterARound()) == told;
+                ? Poll.until(SOON, () -> isFailed(mirror, right, name) == reported)
+                : isListed(right, name, afterARound()) == reported;
         assertThat(is)
-                .as(() -> right + " told should be " + told + " in " + fixture.notSynced() + "\n"
+                .as(() -> right + " reported should be " + reported + " in " + fixture.notSynced() + "\n"
                         + mirror.mirrors().describe(mirror.mirror(), name) + "\n" + fixture.daemonLogs())
                 .isTrue();
     }
@@ -136,7 +136,7 @@ class PermissionsIT {
         return mirror.mirrors().states(mirror.mirror(), name).values().stream()
                 .anyMatch(state -> state.failure() != null
                         && state.state() == StateName.FAILED
-                        && state.failure().code() == FailureCode.valueOf(right.told));
+                        && state.failure().code() == FailureCode.valueOf(right.reported));
     }
 
     private static String afterARound() {
@@ -150,7 +150,7 @@ class PermissionsIT {
         return notSynced
                 .lines()
                 .flatMap(line -> List.of(line.split("not synced: ", -1)).stream())
-                .anyMatch(line -> line.contains(about) && line.contains("(" + right.told + ")"));
+                .anyMatch(line -> line.contains(about) && line.contains("(" + right.reported + ")"));
     }
 
     @ParameterizedTest
@@ -182,7 +182,7 @@ class PermissionsIT {
             if (right == Right.READ_TOPIC) {
                 Records.write(fixture.source(), name, 1, 100);
             }
-            requireTold(mirror, right, name, true);
+            requireReported(mirror, right, name, true);
             Records.write(fixture.source(), PACER, 1, 10);
             String bytes = Integer.toString(70_000 + name.hashCode() % 1_000);
             topics.set(PACER, Map.of("max.message.bytes", bytes));
@@ -193,7 +193,7 @@ class PermissionsIT {
         } finally {
             there.take(denied);
         }
-        requireTold(mirror, right, name, false);
+        requireReported(mirror, right, name, false);
         Records.write(fixture.source(), name, 1, 10);
         fixture.awaitMirrored(List.of(name));
     }
@@ -217,7 +217,7 @@ class PermissionsIT {
         }
         Map<String, String> rights = new TreeMap<>();
         for (Right right : Right.values()) {
-            rights.put(right.operation + " " + right.resource, right.told);
+            rights.put(right.operation + " " + right.resource, right.reported);
         }
         assertThat(table).isEqualTo(rights);
     }

@@ -40,12 +40,12 @@ enum Right {
 
     final AclOperation operation;
     final String resource;
-    final String told;
+    final String reported;
 
-    Right(AclOperation operation, String resource, String told) {
+    Right(AclOperation operation, String resource, String reported) {
         this.operation = operation;
         this.resource = resource;
-        this.told = told;
+        this.reported = reported;
     }
 
     /** Whether it is a right on the state topic of the source. */

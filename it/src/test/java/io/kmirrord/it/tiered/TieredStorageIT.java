@@ -135,7 +135,7 @@ class TieredStorageIT {
         try {
             return first(partition, OffsetSpec.earliestLocal());
         } catch (Exception e) {
-            throw new AssertionError("the local start is not told", e);
+            throw new AssertionError("the local start is not reported", e);
         }
     }
 

@@ -20,7 +20,7 @@ public final class ClientSettings {
     public static final Duration HANGING_AFTER = Duration.ofSeconds(15);
 
     /**
-     * How long a transaction of a writer that died hides later records, plus up to 10 s until the coordinator checks.
+     * The time that a transaction of a dead writer hides later records, plus up to 10 s until the coordinator checks.
      */
     private static final int MIN_TRANSACTION_TIMEOUT_MS = 10_000;
 

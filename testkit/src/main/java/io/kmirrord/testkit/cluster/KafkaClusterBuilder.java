@@ -145,7 +145,7 @@ public final class KafkaClusterBuilder {
         return this;
     }
 
-    /** Told of the cluster before its first process starts, so that another thread can close it meanwhile. */
+    /** Receives the cluster before its first process starts, so that another thread can close it meanwhile. */
     public KafkaClusterBuilder trackedBy(Consumer<KafkaCluster> value) {
         tracker = value;
         return this;

@@ -7,7 +7,7 @@ import io.kmirrord.statemachine.StateName;
 
 /**
  * I5: a synced group offset lies in [log start, HW]; stopped, paused and local topics and active groups are untouched.
- * Told from what the cluster holds, not by the decision under test.
+ * Derived from what the cluster holds, not from the decision under test.
  */
 final class GroupInvariant {
     private long highWatermark;

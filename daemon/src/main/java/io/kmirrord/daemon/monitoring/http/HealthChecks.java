@@ -20,7 +20,7 @@ public final class HealthChecks {
     private HealthChecks() {}
 
     /**
-     * Whether the daemon's queues move. That source, broker or bridge are away is no reason here: a restart of the
+     * Returns whether the daemon's queues move. That source, broker or bridge are away is no reason here: a restart of the
      * daemon would not bring them back. Blocks for the deadline at most.
      *
      * @return reasons to restart the process, one for each queue that stands still; empty if there are none

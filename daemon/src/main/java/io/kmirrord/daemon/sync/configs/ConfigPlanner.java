@@ -100,7 +100,7 @@ final class ConfigPlanner {
     }
 
     /**
-     * Whether the topic holds batches from before its segments became as small as they are at the source: found by a copy that
+     * Returns whether the topic holds batches from before its segments became as small as they are at the source: found by a copy that
      * failed, and remembered for as long as the source has the same value.
      */
     private boolean needsLargeSegments(@Nullable String target) {

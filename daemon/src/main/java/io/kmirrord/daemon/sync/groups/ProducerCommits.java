@@ -181,7 +181,7 @@ public final class ProducerCommits implements GroupCommits {
     }
 
     /**
-     * Whether a broker refused offsets with an error that the producer has no class for: it is of no use after that. With a
+     * Returns whether a broker refused offsets with an error that the producer has no class for: it is of no use after that. With a
      * cause it is a refusal of the producer itself, after something else went wrong.
      */
     private static boolean isUnexpected(KafkaException problem) {

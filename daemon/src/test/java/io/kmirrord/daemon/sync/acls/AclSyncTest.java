@@ -265,7 +265,7 @@ final class AclSyncTest {
         assertThat(skipped.get(0).text()).contains("grant ALTER on the cluster to the daemons' principal");
         int writes = topic.writes().size();
         round();
-        assertThat(topic.writes()).as("told once").hasSize(writes);
+        assertThat(topic.writes()).as("reported once").hasSize(writes);
         assertThat(here.present()).containsExactly(A);
         here.mayAlter(true);
         assertThat(round()).isEmpty();

@@ -200,7 +200,7 @@ final class ConfigPlanTest {
         // A new coordinator knows only what was recorded.
         ConfigPlan later = plan();
         assertThat(later.change().isEmpty()).isTrue();
-        assertThat(later.skipped()).as("it is told once").isEqualTo(first.skipped());
+        assertThat(later.skipped()).as("it is reported once").isEqualTo(first.skipped());
         assertThat(later.memory().revision()).as("and written once").isEqualTo(4);
         now = NOW + DAY;
         ConfigPlan due = carriedOut();

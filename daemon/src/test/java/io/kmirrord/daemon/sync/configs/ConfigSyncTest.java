@@ -247,7 +247,7 @@ final class ConfigSyncTest {
         assertThat(skipped.get(1).text()).contains("grant ALTER_CONFIGS");
         int writes = topic.writes().size();
         round();
-        assertThat(topic.writes()).as("told once").hasSize(writes);
+        assertThat(topic.writes()).as("reported once").hasSize(writes);
     }
 
     @Test

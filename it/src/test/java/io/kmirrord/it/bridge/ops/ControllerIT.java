@@ -210,14 +210,14 @@ final class ControllerIT {
         }
         BridgeCluster.until("one controller claims", () -> claims.get() == 1);
         bridges.write(create(id, "watched", 5, fence(1, Phase.MIRRORING), Map.of()));
-        BridgeCluster.until("the replica is told", () -> local.containsKey(partition));
+        BridgeCluster.until("the replica is reported", () -> local.containsKey(partition));
         assertThat(local.get(partition))
                 .extracting(Response.LocalReplica::topicName, Response.LocalReplica::partitionCount)
                 .containsExactly("watched", 1);
         bridges.write(new Request.EnsureEpoch(new MirrorRef("mirror", 1), id, Map.of(0, 77)));
-        BridgeCluster.until("the epoch is told", () -> {
-            Response.LocalReplica told = local.get(partition);
-            return told != null && told.leaderEpoch() == 77;
+        BridgeCluster.until("the epoch is reported", () -> {
+            Response.LocalReplica reported = local.get(partition);
+            return reported != null && reported.leaderEpoch() == 77;
         });
     }
 

@@ -92,7 +92,7 @@ final class ProduceHook {
     }
 
     /**
-     * Whether the producer wrote to another cluster before: clients that list both clusters come here when the source dies,
+     * Returns whether the producer wrote to another cluster before: clients that list both clusters come here when the source dies,
      * minutes before the failover. They try again until then, so that nothing they hold is lost.
      */
     private boolean hasMoved(Object records) {
