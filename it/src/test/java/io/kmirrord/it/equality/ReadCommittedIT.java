@@ -22,6 +22,7 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -64,6 +65,7 @@ final class ReadCommittedIT {
     }
 
     /** Releases before this one, and followers of stock Kafka, write a last stable offset behind the next transaction. */
+    @Tag("long")
     @Test
     void anIndexWrittenByAnEarlierReleaseIsFoundAndRepaired() throws Exception {
         TopicPartition partition = mirrored("earlier");

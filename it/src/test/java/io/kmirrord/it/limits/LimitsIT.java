@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Changes the limits of a mirror and of its daemon while a topic is copied. */
+@Tag("long")
 class LimitsIT {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 4;

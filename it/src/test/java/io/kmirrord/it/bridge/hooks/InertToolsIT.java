@@ -21,10 +21,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The option reaches Kafka's command-line tools as well, run beside a live broker as whatever user. */
+@Tag("long")
 final class InertToolsIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

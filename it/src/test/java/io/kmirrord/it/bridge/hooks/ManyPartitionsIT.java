@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Thousands of partitions of one broker whose fences change at once. */
+@Tag("long")
 final class ManyPartitionsIT {
     private static final int NODE = 1;
     /** The controller logs one for each 50 partitions, whose replicas are noted together; far less than one for each partition. */
@@ -57,7 +58,6 @@ final class ManyPartitionsIT {
     }
 
     @Test
-    @Tag("long")
     @DisplayName(
             "Late client append: 10,000 partitions of one image: none takes a record once the view is there, others go on")
     void tenThousandFencesChangeInOneImage() throws Exception {

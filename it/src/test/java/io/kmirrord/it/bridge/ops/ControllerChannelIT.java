@@ -187,6 +187,7 @@ final class ControllerChannelIT {
                 .get(30, TimeUnit.SECONDS);
     }
 
+    @Tag("long")
     @Test
     void aControllerWithoutTheAgentIsNamedAndWritesNothing() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
