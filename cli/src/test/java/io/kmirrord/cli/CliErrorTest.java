@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class CliErrorTest {
-    private static final Path GUIDE = Path.of("..", "docs", "mirrorctl.md");
+    private static final Path GUIDE = Path.of("..", "docs", "reference", "errors.md");
     private static final String BEGIN = "<!-- errors: written by CliErrorTest -->\n";
     private static final String END = "<!-- end of errors -->\n";
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 final class EffectListsTest {
     private static final Path GOLDEN = Path.of("src/test/resources/io/kmirrord/statemachine/effects.md");
-    private static final Path DOCUMENT = Path.of("../docs/statemachine.md");
+    private static final Path DOCUMENT = Path.of("../docs/development/statemachine.md");
     private static final String BEGIN = "<!-- effects: generated -->\n";
     private static final String END = "<!-- end of effects -->\n";
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Every state against every event, by trying; the result is a golden file and a part of the documentation. */
 final class MatrixTest {
     private static final Path GOLDEN = Path.of("src/test/resources/io/kmirrord/statemachine/matrix.md");
-    private static final Path DOCUMENT = Path.of("../docs/statemachine.md");
+    private static final Path DOCUMENT = Path.of("../docs/development/statemachine.md");
 
     /** Cell texts by state and event. */
     private static Map<StateName, Map<String, Set<String>>> matrix() {

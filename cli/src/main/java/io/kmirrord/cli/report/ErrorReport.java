@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Output of a refused command on stdout with {@code -o json} or {@code yaml}. Immutable. */
 public record ErrorReport(Body error) {
 
-    /** The error itself; {@code number} as in docs/mirrorctl.md, null if it has none. */
+    /** The error itself; {@code number} as in docs/reference/errors.md, null if it has none. */
     public record Body(
             @Nullable String number,
             int exitCode,

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Every setting of a daemon, in the order of the table in {@code docs/daemon.md}, which is written from here. */
+/** Every setting of a daemon, in the order of the generated {@code docs/reference/daemon-settings.md}. */
 public final class DaemonSetting {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;
@@ -54,7 +54,7 @@ public final class DaemonSetting {
             0,
             TIB,
             "what the daemon fetches for all of its mirrors at most; `0`: no limit. Read again when the file changes, see"
-                    + " [Limits](#limits)");
+                    + " [Limits](daemon.md#limits)");
     static final Setting<Boolean> FETCH_YIELDS = TABLE.flag(
             "fetch.yields.to.clients",
             true,
@@ -108,7 +108,7 @@ public final class DaemonSetting {
             Path.of("salvage"),
             DaemonSetting::absolute,
             "what a cut removes is saved here first; `salvage` in `data.dir` if not set; never below a log directory of"
-                    + " the broker, which a salvage refuses; see [mirrorctl.md](mirrorctl.md#salvage)");
+                    + " the broker, which a salvage refuses; see [salvage.md](salvage.md)");
     static final Setting<Path> SOURCES_DIR = TABLE.text(
             "sources.dir",
             "/etc/kmirrord/sources",

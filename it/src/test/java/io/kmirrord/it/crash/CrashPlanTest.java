@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The plan of crashes has every place that the state machine knows, and the guide shows it. */
 final class CrashPlanTest {
-    private static final Path DOCUMENT = Path.of("../docs/crash-points.md");
+    private static final Path DOCUMENT = Path.of("../docs/development/crash-points.md");
     private static final String BEGIN = "<!-- crash points: generated -->\n";
 
     @Test

@@ -16,7 +16,7 @@ final class FailureTableTest {
             rows.append("| %s | %s | %s |%n".formatted(code, code.retryable() ? "yes" : "no", code.remedy()));
         }
         Golden.checkPart(
-                Path.of("..", "docs", "failures.md"),
+                Path.of("..", "docs", "reference", "failure-codes.md"),
                 "<!-- generated from FailureCode.java: run FailureTableTest with -Dgolden.update=true -->\n",
                 "<!-- end of the generated table -->\n",
                 rows.toString());

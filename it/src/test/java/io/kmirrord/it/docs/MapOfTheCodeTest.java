@@ -55,7 +55,7 @@ final class MapOfTheCodeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/architecture.md", "docs/hazards.md", "CONTRIBUTING.md"})
+    @ValueSource(strings = {"docs/development/architecture.md", "docs/development/hazards.md", "CONTRIBUTING.md"})
     void everyNamedClassExists(String guide) {
         Set<String> classes = sources().stream()
                 .map(file -> file.getFileName().toString().replace(".java", ""))
@@ -71,17 +71,17 @@ final class MapOfTheCodeTest {
 
     @Test
     void everyCodeInACommentIsExplained() {
-        Set<String> explained = codes(ROOT.resolve("docs/hazards.md"));
+        Set<String> explained = codes(ROOT.resolve("docs/development/hazards.md"));
         assertThat(sources())
                 .hasSizeGreaterThan(500)
                 .allSatisfy(file -> assertThat(explained)
-                        .as("%s cites codes of docs/hazards.md", file)
+                        .as("%s cites codes of docs/development/hazards.md", file)
                         .containsAll(codes(file)));
     }
 
     @Test
     void everyCitedHazardHasAHeading() {
-        List<String> anchors = read(ROOT.resolve("docs/hazards.md"))
+        List<String> anchors = read(ROOT.resolve("docs/development/hazards.md"))
                 .lines()
                 .filter(line -> line.startsWith("### "))
                 .map(line -> line.substring(4).toLowerCase(Locale.ROOT).replace(' ', '-'))
@@ -94,7 +94,7 @@ final class MapOfTheCodeTest {
 
     @Test
     void everyHazardNamesATest() {
-        assertThat(read(ROOT.resolve("docs/hazards.md")).split("\n### "))
+        assertThat(read(ROOT.resolve("docs/development/hazards.md")).split("\n### "))
                 .allSatisfy(hazard -> assertThat(hazard).containsPattern("[a-z](Test|IT)\\b"));
     }
 }

@@ -34,8 +34,8 @@ final class SettingsTablesTest {
 
     @Test
     void theGuidesListEverySetting() throws IOException {
-        check("mirrorctl.md", "MirrorSetting", MirrorSetting.TABLE);
-        check("daemon.md", "DaemonSetting", DaemonSetting.TABLE);
+        check("reference/mirror-settings.md", "MirrorSetting", MirrorSetting.TABLE);
+        check("reference/daemon-settings.md", "DaemonSetting", DaemonSetting.TABLE);
     }
 
     private static void check(String guide, String type, SettingsTable table) throws IOException {
@@ -43,7 +43,9 @@ final class SettingsTablesTest {
         for (Setting<?> row : table.rows()) {
             String byDefault = row.byDefault().isEmpty() ? "" : "`" + row.byDefault() + "` ";
             String accepted = row.accepted().isEmpty() ? "" : row.accepted() + " ";
-            rows.append("| `%s` | %s| %s| %s |%n".formatted(row.key(), byDefault, accepted, row.meaning()));
+            // Links in descriptions are relative to docs/, one level above the reference pages.
+            String meaning = row.meaning().replace("](", "](../");
+            rows.append("| `%s` | %s| %s| %s |%n".formatted(row.key(), byDefault, accepted, meaning));
         }
         Golden.checkPart(
                 DOCS.resolve(guide),
@@ -54,7 +56,7 @@ final class SettingsTablesTest {
 
     @Test
     void defaultsOfTheDaemonAreThoseOfTheCode() throws IOException, SettingsException {
-        Map<String, String> table = table("daemon.md");
+        Map<String, String> table = table("reference/daemon-settings.md");
         assertThat(table.keySet()).containsAll(REQUIRED.keySet());
         Map<String, String> written = new HashMap<>(REQUIRED);
         table.forEach((key, value) -> {
@@ -87,7 +89,7 @@ final class SettingsTablesTest {
     void defaultsOfAMirrorAreThoseOfTheCode() throws IOException, SettingsException {
         Map<String, String> required = Map.of("source.bootstrap.servers", "127.0.0.1:9092");
         Map<String, String> written = new HashMap<>(required);
-        table("mirrorctl.md").forEach((key, value) -> {
+        table("reference/mirror-settings.md").forEach((key, value) -> {
             if (!value.isEmpty()) {
                 written.put(key, value);
             }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Every setting of a mirror, in the order of the table in {@code docs/mirrorctl.md}, which is written from here. */
+/** Every setting of a mirror, in the order of the generated {@code docs/reference/mirror-settings.md}. */
 public final class MirrorSetting {
     private static final int DAY_MS = 86_400_000;
 
@@ -70,7 +70,7 @@ public final class MirrorSetting {
             "on.long.pause",
             OnLongPause.FAIL,
             "when a compacted topic was not read for so long that deletions may have been missed; see"
-                    + " [Waiting](#waiting)");
+                    + " [Missed tombstones](retention.md#missed-tombstones)");
     static final Setting<OnSourceDelete> ON_SOURCE_DELETE = TABLE.choice(
             "on.source.delete",
             OnSourceDelete.KEEP,
@@ -99,7 +99,7 @@ public final class MirrorSetting {
             "groups.include",
             ".*",
             GroupSettings::list,
-            "[consumer groups](#consumer-groups) whose offsets are synced: ids and RE2 patterns of whole ids,"
+            "[consumer groups](consumer-groups.md) whose offsets are synced: ids and RE2 patterns of whole ids,"
                     + " comma-separated");
     static final Setting<List<String>> GROUPS_EXCLUDE =
             TABLE.optional("groups.exclude", List.of(), GroupSettings::list, "the same, stronger");
@@ -111,7 +111,7 @@ public final class MirrorSetting {
             "interval of the group sync; after a failover groups read again at most what they read within it");
 
     static final Setting<Map<String, String>> TOPIC_CONFIG = TABLE.prefixed(
-            "topic.config.", "value of the [topic config](#topic-configs) KEY here, whatever the source has");
+            "topic.config.", "value of the [topic config](topic-configs.md) KEY here, whatever the source has");
     static final Setting<Set<String>> TOPIC_PROPERTIES_EXCLUDE = TABLE.optional(
             "topic.properties.exclude",
             Set.of(),
@@ -123,13 +123,13 @@ public final class MirrorSetting {
             "on.source.shrink",
             OnShrink.DELAY,
             "what becomes of settings by which the source keeps less, and of"
-                    + " [large deletions](#records-that-the-source-removes) there: `delay`, `apply` at once, or `keep`:"
+                    + " [large deletions](retention.md) there: `delay`, `apply` at once, or `keep`:"
                     + " never");
     static final Setting<Long> SOURCE_SHRINK_DELAY =
             TABLE.number("source.shrink.delay.ms", DAY_MS, 0, 365L * DAY_MS, "how long the source must have held it");
 
     static final Setting<Boolean> ACLS_ENABLED =
-            TABLE.flag("acls.sync.enabled", false, "whether [ACLs](#acls) are followed");
+            TABLE.flag("acls.sync.enabled", false, "whether [ACLs](acls.md) are followed");
     static final Setting<List<AclRule>> ACLS_INCLUDE =
             TABLE.optional("acls.include", List.of(), AclRule::list, "the scope; must be there if ACLs are followed");
     static final Setting<List<AclRule>> ACLS_EXCLUDE =
@@ -142,7 +142,7 @@ public final class MirrorSetting {
             "never",
             VerifySettings::interval,
             "how old the last comparison of a partition with the source may be until"
-                    + " [the next one](#comparing-copies-with-the-source) begins by itself, such as `7d`");
+                    + " [the next one](verify.md) begins by itself, such as `7d`");
     static final Setting<Long> VERIFY_BYTES_PER_SECOND = TABLE.number(
             "verify.bytes.per.second",
             VerifySettings.NEVER.bytesPerSecond(),

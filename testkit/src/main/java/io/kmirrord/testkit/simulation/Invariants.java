@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The invariants of docs/hazards.md, as far as one partition and one consumer group without a real broker can show
+ * The invariants of hazards.md, as far as one partition and one consumer group without a real broker can show
  * them. I5 is {@link GroupInvariant}; I9 and I10 are checked where a cut or the log itself is touched, by {@link
  * SimBridge} and {@link StockLog}; I8 by {@link Calm}.
  */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table of the guide is written by this test. */
 final class MetricsTableTest {
-    private static final Path GUIDE = Path.of("..", "docs", "metrics.md");
+    private static final Path GUIDE = Path.of("..", "docs", "reference", "metrics.md");
     private static final String BEGIN =
             "<!-- generated from Metric.java: run MetricsTableTest with -Dgolden.update=true -->\n";
     private static final String END = "<!-- end of the generated table -->\n";
