@@ -39,13 +39,21 @@ final class Bench {
      * Extent of a run.
      *
      * @param quick compares the base case only: in others kmirrord copies alone
+     * @param latencyOnly skips the throughput measurements
      * @param rounds how often each copy is measured
      * @param unmeasured how often kmirrord and the follower copy before that: Java compiles for a long time
      * @param bytes of each topic
      * @param untimed how long a copy is not timed at most, at its beginning
      * @param longest how long it is timed at most
      */
-    record Extent(boolean quick, int rounds, int unmeasured, long bytes, Duration untimed, Duration longest) {}
+    record Extent(
+            boolean quick,
+            boolean latencyOnly,
+            int rounds,
+            int unmeasured,
+            long bytes,
+            Duration untimed,
+            Duration longest) {}
 
     private Bench(Journal journal, Extent extent, Cleanup cleanup, Testbed testbed, Set<Network> networks) {
         this.journal = journal;
@@ -75,6 +83,7 @@ final class Bench {
                 var testbed = Testbed.start(networks.iterator().next(), folder(cleanup), cleanup);
                 var bench = new Bench(journal, extent, cleanup, testbed, networks);
                 cases.stream()
+                        .filter(each -> !extent.latencyOnly())
                         .collect(Collectors.groupingBy(Case::topic, LinkedHashMap::new, Collectors.toList()))
                         .forEach((topic, alike) -> journal.attempt(topic, cleanup, () -> bench.copy(alike)));
                 networks.stream()
@@ -102,7 +111,7 @@ final class Bench {
         var records = first.data().write(testbed.source().client(), name, first.partitions(), extent.bytes());
         var topic = new Topic(name, first.partitions(), records, source.bytes(name, Testbed.LEADER));
         for (; unmeasured > 0; unmeasured--) {
-            compiled(first).forEach(copier -> copy(first, "not counted", copier, topic, speed -> {}));
+            compiled(first).forEach(copier -> copy(first, "warm-up", copier, topic, speed -> {}));
         }
         for (var round = 1; round <= extent.rounds(); round++) {
             for (var each : alike) {
@@ -162,10 +171,10 @@ final class Bench {
             var topic = new Topic("read-" + network.roundTripMs() + "-" + round, LATENCY_PARTITIONS, 1, 0);
             source.create(topic.name(), topic.partitions(), Testbed.LEADER);
             measure(what, mirror, topic, () -> {
-                Topics.await("an empty copy exists", () -> mirror.copied(topic) >= 0);
+                Topics.await("the mirror topic exists", () -> mirror.copied(topic) >= 0);
                 var read = Latency.measure(testbed, network, topic, LATENCY_SECONDS);
                 journal.results().reads().add(read);
-                journal.note("%s: 99 %% within %.1f ms, at the source within %.1f ms"
+                journal.note("%s: p99 %.1f ms on the destination, %.1f ms on the source"
                         .formatted(what, read.copy().most(), read.source().most()));
             });
         }

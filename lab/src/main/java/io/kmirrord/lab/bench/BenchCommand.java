@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
+import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
@@ -23,9 +24,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench",
         description = {
-            "Copies the same topics with kmirrord, with MirrorMaker 2 and with a follower of Kafka, in turn, and measures speed,"
-                    + " processor time, memory and latency.",
-            "Takes about half an hour. Needs Linux, 8 GB of memory and 10 GB of disk space."
+            "Compares kmirrord with MirrorMaker 2 and a Kafka follower.",
+            "Replicates the same topics with each and measures throughput, CPU time, memory and latency.",
+            "Takes about 30 minutes. Requires Linux, 8 GB of memory and 10 GB of disk space."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)
@@ -56,43 +57,45 @@ public final class BenchCommand implements Callable<Integer> {
             new Case(Data.RANDOM, 1, Network.RELAYED),
             new Case(Data.RANDOM, 1, Network.FAR));
 
+    private static final List<Case> LATENCY = List.of(Case.base(Network.NEAR), Case.base(Network.FAR));
+
     private final Console console;
 
     @Option(
             names = "--quick",
             description =
-                    "Less than five minutes: 1 KB records in one and four partitions, and delays of 1 and 100 ms.")
+                    "Run a five-minute subset: 1 KB records, 1 and 4 partitions, round-trip times of 0, 1 and 100 ms.")
     private boolean quick;
+
+    @Option(names = "--latency", description = "Measure latency only, at round-trip times of 0 and 100 ms.")
+    private boolean latency;
 
     @Option(
             names = "--only",
             paramLabel = "TEXT",
-            description = "Only the cases with this in their names, as the table of speeds has them.")
+            description = "Run only the cases whose name in the throughput table contains TEXT.")
     private String only = "";
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "How often each copy is measured; default ${DEFAULT-VALUE}. MirrorMaker 2 copies less often.")
+            description = "Measurements per case; default ${DEFAULT-VALUE}. MirrorMaker 2 runs fewer.")
     private int rounds = 3;
 
     @Option(
             names = "--megabytes",
             paramLabel = "N",
             description =
-                    "Size of each topic; default ${DEFAULT-VALUE}, half as much with --quick. A few show that all of it works, and nothing of speeds.")
+                    "Size of each topic; default ${DEFAULT-VALUE}, halved with --quick. Small sizes are only useful as a smoke test.")
     private long megabytes = 2_000;
 
-    @Option(
-            names = "--json",
-            paramLabel = "FILE",
-            description = "Where all figures are written; default ${DEFAULT-VALUE}.")
+    @Option(names = "--json", paramLabel = "FILE", description = "File for the raw results; default ${DEFAULT-VALUE}.")
     private Path json = Path.of("target", "bench.json");
 
     @Option(names = "--docs", description = "Also write tables and charts to docs/performance.md.")
     private boolean docs;
 
-    @Option(names = "--again", description = "Measure nothing: use the figures of the last run.")
+    @Option(names = "--again", description = "Report the results of the last run instead of measuring.")
     private boolean again;
 
     public BenchCommand(Console console) {
@@ -111,6 +114,9 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private Results measure() throws IOException {
+        if (latency && quick) {
+            throw CliError.CONTRADICTION.with("--latency", "--quick");
+        }
         var results = new Results(
                 Machine.describe(),
                 LocalDate.now(ZoneOffset.UTC).toString(),
@@ -119,9 +125,10 @@ public final class BenchCommand implements Callable<Integer> {
                 new ArrayList<>());
         var journal = new Journal(console, json, results);
         var extent = quick
-                ? new Extent(true, rounds, 4, megabytes * MEGA / 2, Duration.ofSeconds(5), Duration.ofSeconds(5))
-                : new Extent(false, rounds, 10, megabytes * MEGA, Duration.ofSeconds(15), Duration.ofSeconds(12));
-        var cases = (quick ? QUICK : ALL)
+                ? new Extent(true, false, rounds, 4, megabytes * MEGA / 2, Duration.ofSeconds(5), Duration.ofSeconds(5))
+                : new Extent(
+                        false, latency, rounds, 10, megabytes * MEGA, Duration.ofSeconds(15), Duration.ofSeconds(12));
+        var cases = (latency ? LATENCY : quick ? QUICK : ALL)
                 .stream().filter(each -> each.text().contains(only)).toList();
         if (cases.isEmpty()) {
             throw new CliException(ExitCode.USAGE, "--only " + only + ": no case has this in its name");

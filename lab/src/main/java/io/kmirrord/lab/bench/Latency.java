@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -23,12 +24,13 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Time from a producer's {@code send} at the source to a consumer, in milliseconds.
  *
- * @param half that many milliseconds at most for every second record
- * @param most that many at most for 99 of 100
+ * @param half the median (p50)
+ * @param most the 99th percentile (p99)
  */
 record Latency(double half, double most) {
     private static final int RECORDS_PER_SECOND = 1_000;
     private static final int RECORD_BYTES = 1_000;
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
     private static final double NANOS = 1e6;
 
     /**
@@ -80,13 +82,18 @@ record Latency(double half, double most) {
             consumer.assign(IntStream.range(0, partitions)
                     .mapToObj(partition -> new TopicPartition(topic, partition))
                     .toList());
-            Topics.await(records + " records in " + topic, () -> {
-                var polled = consumer.poll(Duration.ofMillis(500));
-                var now = System.nanoTime();
+            // No pause between polls: it would be measured as latency.
+            long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
+            while (samples.size() < records) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new IllegalStateException("read only %d of %d records of %s within %d s"
+                            .formatted(samples.size(), records, topic, READ_TIMEOUT.toSeconds()));
+                }
+                ConsumerRecords<byte[], byte[]> polled = consumer.poll(Duration.ofMillis(500));
+                long now = System.nanoTime();
                 polled.forEach(record ->
                         samples.add(now - ByteBuffer.wrap(record.value()).getLong()));
-                return samples.size() >= records;
-            });
+            }
         }
         var counted = new ArrayList<>(samples.subList(samples.size() / 2, samples.size()));
         Collections.sort(counted);

@@ -13,59 +13,82 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The results as tables of Markdown, and as charts. All figures are medians. */
 record Report(Results results) {
-    private static final String BEGIN = "<!-- written by bench/run --docs -->\n";
     private static final String END = "<!-- end of what bench/run writes -->\n";
 
-    /** Returns machine, ratios, speeds, costs, latencies, and what failed. */
+    /** Returns the tables of everything that was measured, and what failed. */
     String tables() {
-        var text = """
+        return Stream.of(throughputTables(), latencyTables(), failures())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String throughputTables() {
+        return results.copies().isEmpty()
+                ? ""
+                : """
                 Measured on %s: %s.
 
                 ### Ratios
 
                 %s
-                ### Speed
-
-                MB/s
+                ### Throughput in MB/s
 
                 %s
-                ### Cost
+                ### CPU time and memory
 
-                Seconds of processor time for a gigabyte and peak memory in MB, for %s
-
-                %s
-                ### Latency
-
-                Milliseconds from a producer at the source to a consumer there, and to a consumer of the copy of kmirrord
+                CPU seconds per GB and peak memory in MB, for %s.
 
                 %s""".formatted(
-                        results.date(),
-                        results.machine(),
-                        ratios(),
-                        speeds(),
-                        Case.base(Network.NEAR).text(),
-                        costs(),
-                        latencies());
-        return results.failures().isEmpty()
-                ? text
-                : text + "\n### Failed\n\n* " + String.join("\n* ", results.failures()) + "\n";
+                                results.date(),
+                                results.machine(),
+                                ratios(),
+                                speeds(),
+                                Case.base(Network.NEAR).text(),
+                                costs());
     }
 
-    /** Puts charts and tables between the marks of {@code performance.md}. */
+    private String latencyTables() {
+        return results.reads().isEmpty() ? "" : """
+                Measured on %s: %s.
+
+                Milliseconds from a producer on the source to a consumer of each cluster. The target for the p99 ratio is at most 1.2.
+
+                %s""".formatted(results.date(), results.machine(), latencies());
+    }
+
+    private String failures() {
+        return results.failures().isEmpty() ? "" : "### Failed\n\n* " + String.join("\n* ", results.failures()) + "\n";
+    }
+
+    /** Replaces the sections of {@code performance.md} that this run measured, and keeps the others. */
     void writeTo(Path docs) throws IOException {
-        var page = docs.resolve("performance.md");
-        var text = Files.readString(page);
-        var charts = chart(docs, "speed", "Speed, MB/s", Speed::megabytesPerSecond)
-                + chart(docs, "cost", "Processor time of all processes, seconds for a gigabyte", Speed::allCpuSeconds);
-        Files.writeString(
-                page,
-                text.substring(0, text.indexOf(BEGIN) + BEGIN.length())
-                        + charts
-                        + tables()
-                        + text.substring(text.indexOf(END)));
+        Path page = docs.resolve("performance.md");
+        String text = Files.readString(page);
+        if (!results.copies().isEmpty()) {
+            String charts = chart(docs, "speed", "Throughput, MB/s", Speed::megabytesPerSecond)
+                    + chart(docs, "cost", "CPU time of all processes, seconds per GB", Speed::allCpuSeconds);
+            text = withSection(text, "throughput", charts + throughputTables());
+        }
+        if (!results.reads().isEmpty()) {
+            text = withSection(text, "latency", latencyTables());
+        }
+        Files.writeString(page, text);
+    }
+
+    private String withSection(String page, String name, String tables) {
+        String begin = "<!-- " + name + ": written by bench/run --docs -->\n";
+        int from = page.indexOf(begin);
+        int to = page.indexOf(END, from);
+        if (from < 0 || to < 0) {
+            throw new IllegalStateException("performance.md lacks the marker " + begin.strip() + " or " + END.strip());
+        }
+        String failed = results.failures().isEmpty() ? "" : "\n" + failures();
+        return page.substring(0, from) + begin + tables + failed + page.substring(to);
     }
 
     /** Draws a figure of all cases; returns the line that shows the picture. */
@@ -96,13 +119,13 @@ record Report(Results results) {
     }
 
     private Table costs() {
-        var table = new Table("copier");
+        var table = new Table("tool");
         for (var copy : results.copies()) {
             if (copy.of().equals(Case.base(Network.NEAR))) {
                 for (var process : List.of(Copier.SOURCE, Copier.COPIER, Copier.DESTINATION)) {
                     table.put(copy.copier(), process, median(copy, speed -> speed.cpuSeconds(process)), 1);
                 }
-                table.put(copy.copier(), "together", median(copy, Speed::allCpuSeconds), 1);
+                table.put(copy.copier(), "total", median(copy, Speed::allCpuSeconds), 1);
                 for (var process : List.of(Copier.COPIER, Copier.DESTINATION)) {
                     table.put(copy.copier(), "memory, " + process, median(copy, speed -> speed.megabytes(process)), 0);
                 }
@@ -115,7 +138,10 @@ record Report(Results results) {
         var table = new Table("round trip");
         for (var read : results.reads()) {
             latency(table, read.network(), "source", Read::source);
-            latency(table, read.network(), "copy", Read::copy);
+            latency(table, read.network(), "destination", Read::copy);
+            double ratio = results.median(
+                    read.network(), each -> each.copy().most() / each.source().most());
+            table.put(read.network().text(), "p99 ratio", ratio, 2);
         }
         return table;
     }
@@ -123,7 +149,7 @@ record Report(Results results) {
     private void latency(Table table, Network network, String where, Function<Read, Latency> latency) {
         var half = results.median(network, read -> latency.apply(read).half());
         var most = results.median(network, read -> latency.apply(read).most());
-        table.put(network.text(), where + ", half", half, 1).put(network.text(), where + ", 99 %", most, 1);
+        table.put(network.text(), where + ", p50", half, 1).put(network.text(), where + ", p99", most, 1);
     }
 
     /** Returns what the project sets itself as targets. */
@@ -132,16 +158,13 @@ record Report(Results results) {
         var speed = speed(near, Kmirrord.NAME) / speed(near, Follower.NAME);
         var cost = results.median(near, Kmirrord.NAME, Speed::cpuSecondsAfterSource)
                 / results.median(near, Follower.NAME, Speed::cpuSecondsAfterSource);
-        var latency = results.median(
-                Network.NEAR, read -> read.copy().most() / read.source().most());
         var table = new Table("kmirrord");
-        ratio(table, "speed ÷ follower", speed, "≥ 1.3");
-        ratio(table, "processor time of daemon and destination broker ÷ follower's broker", cost, "≤ 1.0");
-        ratio(table, "latency, 99 % ÷ consumer at the source", latency, "≤ 1.2");
+        ratio(table, "throughput ÷ follower", speed, "≥ 1.3");
+        ratio(table, "CPU time of daemon and destination broker ÷ follower's broker", cost, "≤ 1.0");
         for (var partitions : List.of(1, 4)) {
             var far = speed(new Case(Data.RANDOM, partitions, Network.FAR), Kmirrord.NAME);
             var relayed = speed(new Case(Data.RANDOM, partitions, Network.RELAYED), Kmirrord.NAME);
-            ratio(table, "speed with 100 ms ÷ with 1 ms, partitions: " + partitions, far / relayed, "≥ 0.9");
+            ratio(table, "throughput at 100 ms ÷ at 1 ms, partitions: " + partitions, far / relayed, "≥ 0.9");
         }
         return table;
     }

@@ -47,16 +47,15 @@ final class ReportTest {
                 .contains("| 1 KB random, 4 partitions, 0 ms | 120 | 60 |\n")
                 .contains("| 1 KB random, 4 partitions, 100 ms | 75 |  |\n")
                 .contains("| kmirrord | 1.5 |  | 2.0 | 3.5 |  | 250 |\n")
-                .contains("| 0 ms | 1.3 | 8.0 | 2.0 | 9.0 |\n")
+                .contains("| 0 ms | 1.3 | 8.0 | 2.0 | 9.0 | 1.13 |\n")
                 .contains("* 1 MB records: no memory\n");
     }
 
     @Test
-    void ratiosCompareWithAFollowerAndAConsumerAndWithoutDistance() {
+    void ratiosCompareWithAFollowerAndWithoutDistance() {
         assertThat(new Report(RESULTS).tables())
-                .contains("| speed ÷ follower | 2.00 |")
+                .contains("| throughput ÷ follower | 2.00 |")
                 .contains("follower's broker | 0.50 |")
-                .contains("consumer at the source | 1.13 |")
                 .contains("partitions: 1 |  |")
                 .contains("partitions: 4 | 0.63 |");
     }
@@ -77,9 +76,23 @@ final class ReportTest {
         assertThat(dir.resolve("performance.md"))
                 .content()
                 .contains("2 × processor")
-                .startsWith("# Speed");
+                .startsWith("# Performance");
         assertThat(dir.resolve("images").resolve("performance-speed.svg"))
                 .content()
                 .contains(">120</text>");
+    }
+
+    @Test
+    void aLatencyRunKeepsTheThroughputTables() throws Exception {
+        Files.createDirectory(dir.resolve("images"));
+        Path page = Files.copy(Path.of("..", "docs", "performance.md"), dir.resolve("performance.md"));
+        new Report(RESULTS).writeTo(dir);
+        Read later = new Read(Network.FAR, new Latency(50, 60), new Latency(70, 90));
+        new Report(new Results("8 × processor", "2026-12-25", List.of(), List.of(later), List.of())).writeTo(dir);
+        assertThat(page)
+                .content()
+                .contains("2 × processor", "| 1 KB random, 4 partitions, 0 ms | 120 | 60 |\n")
+                .contains("8 × processor", "| 100 ms | 50.0 | 60.0 | 70.0 | 90.0 | 1.50 |\n")
+                .doesNotContain("| 0 ms | 1.3 |");
     }
 }
