@@ -5,7 +5,7 @@
 
   <groupId>io.kmirrord</groupId>
   <artifactId>kmirrord-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>kmirrord</name>
   <description>Mirrors Apache Kafka topics byte for byte into stock Kafka brokers.</description>
@@ -25,6 +25,7 @@
     <module>state-topic</module>
     <module>daemon</module>
     <module>cli</module>
+    <module>deploy/build-info</module>
     <module>lab</module>
     <module>deploy</module>
     <module>it</module>
@@ -236,6 +237,11 @@
         <artifactId>kmirrord-lab</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.kmirrord</groupId>
+        <artifactId>kmirrord-build-info</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -359,6 +365,11 @@
           <version>1.15</version>
         </plugin>
         <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
+        </plugin>
+        <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.8.0</version>
@@ -412,8 +423,8 @@
                   <message>Use ./mvnw: it brings the Maven that this build is tested with.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,18)</version>
-                  <message>Build with JDK 17: the last one that the pinned Error Prone runs on. The result runs on 17 and later.</message>
+                  <version>[17,)</version>
+                  <message>Build with JDK 17 or later (17 and 25 are tested): set JAVA_HOME.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>

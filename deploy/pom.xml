@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.kmirrord</groupId>
     <artifactId>kmirrord-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>kmirrord-deploy</artifactId>
   <name>kmirrord :: deploy</name>
@@ -32,6 +32,11 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.kmirrord</groupId>
+      <artifactId>kmirrord-build-info</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -104,6 +109,7 @@
                   <directory>${project.build.directory}</directory>
                   <includes>
                     <include>*.cdx.json</include>
+                    <include>*.tar.gz</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -140,7 +146,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-cp</argument>
                 <argument>${project.build.directory}/lib/*</argument>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.kmirrord</groupId>
     <artifactId>kmirrord-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>kmirrord-lab</artifactId>
   <name>kmirrord :: lab</name>
@@ -44,9 +44,38 @@
       <artifactId>kmirrord-daemon</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- Optional, so that a new commit does not recompile the modules that depend on this one. -->
+    <dependency>
+      <groupId>io.kmirrord</groupId>
+      <artifactId>kmirrord-build-info</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A jar of another version, left by an earlier build, must not be on the class path of cli/mirrorctl. -->
+            <id>stale-jars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

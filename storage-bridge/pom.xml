@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.kmirrord</groupId>
     <artifactId>kmirrord-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>kmirrord-bridge-parent</artifactId>
   <name>kmirrord :: storage-bridge</name>
@@ -16,6 +16,7 @@
   <modules>
     <module>client</module>
     <module>core</module>
+    <module>line</module>
     <module>line-4.1</module>
     <module>line-4.2</module>
     <module>line-4.3</module>

@@ -4,25 +4,23 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.kmirrord</groupId>
-    <artifactId>kmirrord-bridge-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <artifactId>kmirrord-bridge-line</artifactId>
+    <version>0.2.0</version>
+    <relativePath>../line</relativePath>
   </parent>
   <artifactId>kmirrord-bridge-line-4.1</artifactId>
   <name>kmirrord :: storage-bridge :: adapter for brokers 4.1</name>
   <properties>
-    <!-- Decides kafka-clients too: the managed version of the root would else win over the line's own. -->
     <kafka.version>${kafka.line41.version}</kafka.version>
+    <line.number>41</line.number>
+    <line.metadata.versions>4.0-IV0 4.0-IV1 4.0-IV2 4.0-IV3 4.1-IV0 4.1-IV1</line.metadata.versions>
   </properties>
-  <dependencies>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
-      <version>${kafka.line41.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.kmirrord</groupId>
-      <artifactId>kmirrord-bridge-core</artifactId>
-    </dependency>
-  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

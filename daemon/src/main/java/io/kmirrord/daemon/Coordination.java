@@ -85,7 +85,7 @@ final class Coordination implements AutoCloseable {
                         topic,
                         heartbeats,
                         writer,
-                        new HeartbeatWriter.Self(hello.nodeId(), host(), Version.TEXT),
+                        new HeartbeatWriter.Self(hello.nodeId(), host(), Version.BUILD.text()),
                         System::currentTimeMillis)
                 .start();
         admin = Admin.create(config.destination().client());

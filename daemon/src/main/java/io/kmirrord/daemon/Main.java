@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -23,11 +24,42 @@ public final class Main {
     static final int USAGE = 2;
     private static final int FATAL = 1;
     private static final long CLOSE_MS = 8_000;
+    private static final String HELP = """
+            Usage: kmirrord FILE
+                   kmirrord --help | --version
+
+            Runs the mirroring daemon for the Kafka broker on this host until it receives SIGTERM.
+            Use mirrorctl to create and manage mirrors.
+
+              FILE            Properties file with the daemon settings. bootstrap.servers and
+                              bridge.socket are required; see example.properties.
+              -h, --help      Print this help and exit.
+              -V, --version   Print the version and the commit, and exit.
+
+            Environment:
+              JAVA_HOME          Java 17 or later. Default: the java on PATH.
+              KMIRRORD_OPTIONS   File of JVM options, one per line. Default: etc/jvm.options of
+                                 the installation, or /etc/kmirrord/jvm.options.
+              KMIRRORD_LOGGING   Log4j 2 configuration file. Default: log to stdout.
+
+            Exit codes:
+              1   Fatal error, such as a second daemon for the same broker.
+              2   Invalid arguments or settings.
+            """;
 
     private Main() {}
 
     public static void main(String[] args) throws InterruptedException {
-        run(args, EffectObserver.NONE);
+        List<String> arguments = List.of(args);
+        if (arguments.contains("--help") || arguments.contains("-h")) {
+            System.out.print(HELP);
+        } else if (arguments.contains("--version") || arguments.contains("-V")) {
+            System.out.println("kmirrord " + Version.BUILD.version());
+            System.out.println("Java " + Runtime.version());
+            System.out.println("commit " + Version.BUILD.commit());
+        } else {
+            run(args, EffectObserver.NONE);
+        }
     }
 
     /**
@@ -43,9 +75,10 @@ public final class Main {
             DaemonConfig config = file.read();
             log = LoggerFactory.getLogger(Main.class);
             log.info(
-                    "kmirrord starts: bridge {}, destination {}",
+                    "kmirrord starts: bridge {}, destination {}, version {}",
                     config.append().bridgeSocket(),
-                    config.destination().client().get("bootstrap.servers"));
+                    config.destination().client().get("bootstrap.servers"),
+                    Version.BUILD.text());
             assembly = Assembly.start(config, file, observer, reason -> die(reason));
         } catch (SettingsException e) {
             report(e.problems(), System.err);
@@ -69,8 +102,12 @@ public final class Main {
 
     private static ConfigFile file(String[] args) throws SettingsException {
         if (args.length != 1) {
-            throw new SettingsException(
-                    List.of(args.length + " arguments; accepted: exactly one, the path of a properties file"));
+            throw new SettingsException(List.of(args.length
+                    + " arguments; accepted: exactly one, the path of a properties file. Run `kmirrord --help`."));
+        }
+        if (args[0].startsWith("-") && !Files.exists(Path.of(args[0]))) {
+            throw new SettingsException(List.of("Unknown option '" + args[0]
+                    + "'; accepted: --help, --version, or the path of a properties file. Run `kmirrord --help`."));
         }
         return new ConfigFile(Path.of(args[0]), System.getenv());
     }

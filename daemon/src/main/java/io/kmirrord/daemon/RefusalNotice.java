@@ -45,7 +45,7 @@ final class RefusalNotice {
         long now = System.currentTimeMillis();
         StateRecord record = new StateRecord(
                 new RecordKey.Heartbeat(nodeId),
-                new RecordValue.Heartbeat(now, Coordination.host(), Version.TEXT, false, now, why));
+                new RecordValue.Heartbeat(now, Coordination.host(), Version.BUILD.text(), false, now, why));
         queue.then(StateClients.open(config, false).thenCompose(topic -> write(topic, record)), (done, problem) -> {
             writing = false;
             writtenNs = System.nanoTime();

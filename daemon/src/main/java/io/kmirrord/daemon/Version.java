@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon;
 
+import io.kmirrord.statetopic.Build;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.util.Properties;
 /** The version of this program. */
 final class Version {
     static final String TEXT = read();
+    static final Build BUILD = Build.running(TEXT);
 
     private Version() {}
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.io;
 
+import io.kmirrord.statetopic.Build;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Properties;
@@ -11,7 +12,10 @@ public final class VersionProvider implements IVersionProvider {
     @Override
     public String[] getVersion() {
         return new String[] {
-            "mirrorctl " + ofBuild(), "Java " + Runtime.version(), "destinations: Kafka " + property("destinations")
+            "mirrorctl " + ofBuild(),
+            "Java " + Runtime.version(),
+            "destinations: Kafka " + property("destinations"),
+            "commit " + Build.running(ofBuild()).commit()
         };
     }
 

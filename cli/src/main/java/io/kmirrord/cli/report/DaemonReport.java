@@ -3,6 +3,7 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.statetopic.Build;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -11,8 +12,10 @@ import java.util.TreeMap;
  *
  * @param lastSign in UTC, by its own clock
  * @param problem why it does not act, empty if it does
+ * @param commit that the daemon was built from, or {@code unknown}
  */
-record DaemonReport(int node, String host, String version, boolean bridgeLinked, String lastSign, String problem) {
+record DaemonReport(
+        int node, String host, String version, boolean bridgeLinked, String lastSign, String problem, String commit) {
 
     static List<DaemonReport> of(Heartbeats heartbeats) {
         return new TreeMap<>(heartbeats.byNode())
@@ -20,10 +23,11 @@ record DaemonReport(int node, String host, String version, boolean bridgeLinked,
                         .map(entry -> new DaemonReport(
                                 entry.getKey(),
                                 entry.getValue().host(),
-                                entry.getValue().daemonVersion(),
+                                Build.parse(entry.getValue().daemonVersion()).version(),
                                 entry.getValue().bridgeLinked(),
                                 Durations.utc(entry.getValue().atMs()),
-                                heartbeats.problem(entry.getKey())))
+                                heartbeats.problem(entry.getKey()),
+                                Build.parse(entry.getValue().daemonVersion()).commit()))
                         .toList();
     }
 }

@@ -33,7 +33,7 @@ public record DescribeReport(List<MirrorReport> mirrors, List<DaemonReport> daem
     }
 
     private static String daemons(List<DaemonReport> shown) {
-        var table = new TextTable("NODE", "HOST", "VERSION", "BRIDGE", "LAST HEARTBEAT");
+        var table = new TextTable("NODE", "HOST", "VERSION", "BRIDGE", "LAST HEARTBEAT", "COMMIT");
         var lines = new ArrayList<String>();
         for (var daemon : shown) {
             table.row(
@@ -41,7 +41,8 @@ public record DescribeReport(List<MirrorReport> mirrors, List<DaemonReport> daem
                     daemon.host(),
                     daemon.version(),
                     daemon.bridgeLinked() ? "linked" : "NOT LINKED",
-                    daemon.lastSign());
+                    daemon.lastSign(),
+                    daemon.commit());
             if (!daemon.problem().isEmpty()) {
                 lines.add(daemon.problem());
             }

@@ -158,7 +158,12 @@ public final class Samples {
     public static StateRecord heartbeat(int node, long ageMs) {
         return new StateRecord(
                 new RecordKey.Heartbeat(node),
-                new RecordValue.Heartbeat(1, "host-" + node, "0.1.0", true, FakeCluster.NOW_MS - ageMs));
+                new RecordValue.Heartbeat(
+                        1,
+                        "host-" + node,
+                        node == 1 ? "0.2.0+0123456789ab" : "0.1.0",
+                        true,
+                        FakeCluster.NOW_MS - ageMs));
     }
 
     public static DestinationTopic facts(String topic, Integer... leaders) {

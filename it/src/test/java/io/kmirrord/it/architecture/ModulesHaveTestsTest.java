@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** A module whose tests got lost builds as well as one whose tests pass. */
 final class ModulesHaveTestsTest {
-    /** Tested by it/ against brokers of their lines. */
-    private static final List<String> TESTED_ELSEWHERE = List.of("line-4.1", "line-4.2", "line-4.3");
+    /** Tested in the module of the newest line, and by it/ against brokers of every line. */
+    private static final List<String> TESTED_ELSEWHERE = List.of("line");
 
     @Test
     void everyModuleWithSourcesHasTestsOfItsOwn() throws IOException {

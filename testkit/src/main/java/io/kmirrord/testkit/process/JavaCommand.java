@@ -21,6 +21,10 @@ public final class JavaCommand {
     /** Options that let a process use both compilers, as outside of tests; theirs use the first one alone. */
     public static final List<String> BOTH_COMPILERS = List.of("-XX:TieredStopAtLevel=4", "-XX:CICompilerCount=2");
 
+    /** As in the launchers: Java 24 and later warn about native libraries and sun.misc.Unsafe unless both are allowed. */
+    private static final List<String> ALLOW_NATIVE =
+            List.of("--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow");
+
     private final String name;
     private final String mainClass;
     private final List<Path> classPath;
@@ -92,6 +96,7 @@ public final class JavaCommand {
     public ProcessSpec build(Path directory, Path logFile) {
         var command = new ArrayList<String>();
         command.add(javaHome.resolve("bin").resolve("java").toString());
+        command.addAll(ALLOW_NATIVE);
         command.addAll(jvmOptions);
         command.add("-cp");
         command.add(classPath.stream()

@@ -29,7 +29,16 @@ final class JavaCommandTest {
                 .build(dir, dir.resolve("l"));
         assertThat(spec.command())
                 .containsExactly(
-                        "/jdk/bin/java", "-Xmx64m", "-Da=b", "-cp", "/lib/a.jar:/lib/b.jar", "a.Main", "one", "two");
+                        "/jdk/bin/java",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-Dsun.misc.unsafe.memory.access=allow",
+                        "-Xmx64m",
+                        "-Da=b",
+                        "-cp",
+                        "/lib/a.jar:/lib/b.jar",
+                        "a.Main",
+                        "one",
+                        "two");
     }
 
     @Test

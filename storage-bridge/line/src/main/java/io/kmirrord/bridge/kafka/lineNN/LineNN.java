@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka.lineNN;
+
+import io.kmirrord.bridge.kafka.BrokerLine;
+import io.kmirrord.bridge.kafka.LogLine;
+import io.kmirrord.bridge.kafka.PartitionLine;
+import java.util.Set;
+import java.util.function.Supplier;
+import kafka.server.KafkaConfig;
+import kafka.server.SharedServer;
+import org.apache.kafka.server.ControllerInformation;
+import org.apache.kafka.server.NodeToControllerChannelManagerImpl;
+import org.apache.kafka.server.RaftControllerNodeProvider;
+import org.apache.kafka.server.common.NodeToControllerChannelManager;
+
+/** Adapter for one broker line. */
+public final class LineNN implements BrokerLine {
+    private static final Set<String> METADATA_VERSIONS = Set.of("@metadata.versions@".split(" ", -1));
+
+    private final LogLine log = new LogNN();
+    private final PartitionLine partition = new PartitionLineNN();
+
+    @Override
+    public LogLine log() {
+        return log;
+    }
+
+    @Override
+    public PartitionLine partition() {
+        return partition;
+    }
+
+    @Override
+    public Set<String> metadataVersions() {
+        return METADATA_VERSIONS;
+    }
+
+    @Override
+    public NodeToControllerChannelManager controllerChannel(SharedServer shared, int voter, long retryMs) {
+        KafkaConfig config = shared.brokerConfig();
+        Supplier<ControllerInformation> active = RaftControllerNodeProvider.create(shared.raftManager(), config);
+        return new NodeToControllerChannelManagerImpl(
+                voter < 0 ? active : () -> of(shared, voter, active.get()),
+                shared.time(),
+                shared.metrics(),
+                config,
+                voter < 0 ? "kmirrord" : "kmirrord-" + voter,
+                "node-" + config.nodeId() + "-",
+                retryMs);
+    }
+
+    private static ControllerInformation of(SharedServer shared, int voter, ControllerInformation active) {
+        return new ControllerInformation(
+                shared.raftManager().client().voterNode(voter, active.listenerName()),
+                active.listenerName(),
+                active.securityProtocol(),
+                active.saslMechanism());
+    }
+}
