@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The daemon and mirrorctl. Context: the root of the repository, after ./mvnw -DskipTests package
+# The daemon and mirrorctl. Context: the root of the repository, after deploy/package
 # A newer base: docker buildx imagetools inspect eclipse-temurin:17-jre-jammy, then put tag and digest here.
 ARG JAVA_IMAGE=eclipse-temurin:17.0.21_9-jre-jammy@sha256:2a9eb226abb654c9d1f91b53cf638d20cb3abb726d1b18a67909c29515545469
 FROM ${JAVA_IMAGE}

@@ -5,37 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** The demo's Compose file fits together, as far as can be seen without an engine. */
 final class ComposeFileTest {
-    private static final Path DOCKER = Path.of("..", "docker").toAbsolutePath().normalize();
+    private static final Path DOCKER = Compose.DOCKER;
     private static final int HTTP_PORT = 9464;
 
-    private final JsonNode compose = read(DOCKER.resolve("compose.yaml"));
-
-    /** By way of the YAML library itself, as Jackson does not know merge keys. */
-    private static JsonNode read(Path file) {
-        try {
-            Object tree = new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(file));
-            return new ObjectMapper(new YAMLFactory()).valueToTree(tree);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
+    private final JsonNode compose = Compose.read(DOCKER.resolve("compose.yaml"));
 
     private static List<String> texts(JsonNode list) {
         return StreamSupport.stream(list.spliterator(), false)
@@ -123,7 +106,7 @@ final class ComposeFileTest {
     @Test
     void prometheusAsksEveryDaemon() throws IOException, InterruptedException {
         List<String> targets = new ArrayList<>();
-        read(DOCKER.resolve("prometheus.yml"))
+        Compose.read(DOCKER.resolve("prometheus.yml"))
                 .path("scrape_configs")
                 .findValues("targets")
                 .forEach(list -> targets.addAll(texts(list)));

@@ -21,16 +21,18 @@ final class Packages {
         return TARGET.resolve(name + ".deb");
     }
 
-    /** Unpacks the .tar.gz and returns the only folder in it. */
-    static Path unpackTar(String name, Path into) throws IOException, InterruptedException {
-        Path tar;
+    static Path tar(String name) throws IOException {
         try (Stream<Path> files = Files.list(TARGET)) {
             List<Path> tars = files.filter(file -> file.getFileName().toString().matches(name + "-[0-9].*\\.tar\\.gz"))
                     .toList();
             assertThat(tars).hasSize(1);
-            tar = tars.get(0);
+            return tars.get(0);
         }
-        Tool.output("tar", "-xzf", tar.toString(), "-C", into.toString());
+    }
+
+    /** Unpacks the .tar.gz and returns the only folder in it. */
+    static Path unpackTar(String name, Path into) throws IOException, InterruptedException {
+        Tool.output("tar", "-xzf", tar(name).toString(), "-C", into.toString());
         try (Stream<Path> roots = Files.list(into)) {
             List<Path> found = roots.toList();
             assertThat(found).hasSize(1);

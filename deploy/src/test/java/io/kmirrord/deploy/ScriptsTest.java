@@ -13,12 +13,19 @@ import org.junit.jupiter.api.Test;
 
 /** Every shell script that is shipped. */
 final class ScriptsTest {
-    private static final List<Path> FOLDERS =
-            List.of(Path.of("bin"), Path.of("deb"), Path.of("src", "test"), Path.of("..", "docker"));
+    private static final List<Path> PLACES = List.of(
+            Path.of("bin"),
+            Path.of("deb"),
+            Path.of("src", "test"),
+            Path.of("..", "docker"),
+            Path.of("package"),
+            Path.of("build-info", "write-commit"),
+            Path.of("..", "cli", "mirrorctl"),
+            Path.of("..", "bench", "run"));
 
     private static List<String> scripts() throws IOException {
         List<String> found = new ArrayList<>();
-        for (Path folder : FOLDERS) {
+        for (Path folder : PLACES) {
             try (Stream<Path> files = Files.walk(folder)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     if (Files.readString(file).startsWith("#!/bin/")) {

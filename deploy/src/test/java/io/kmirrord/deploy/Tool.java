@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,20 +20,25 @@ import java.util.concurrent.TimeUnit;
  * @param output both streams, as they came
  */
 record Tool(int exitCode, String output) {
-    private static final long DEADLINE_SECONDS = 120;
+    private static final Duration DEADLINE = Duration.ofMinutes(2);
 
     static Tool run(String... command) throws IOException, InterruptedException {
         return run(Map.of(), List.of(command));
     }
 
     static Tool run(Map<String, String> environment, List<String> command) throws IOException, InterruptedException {
+        return run(environment, command, DEADLINE);
+    }
+
+    static Tool run(Map<String, String> environment, List<String> command, Duration deadline)
+            throws IOException, InterruptedException {
         Path file = Files.createTempFile("tool", ".out");
         try {
             ProcessBuilder builder =
                     new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(file.toFile());
             builder.environment().putAll(environment);
             Process process = builder.start();
-            boolean ended = process.waitFor(DEADLINE_SECONDS, TimeUnit.SECONDS);
+            boolean ended = process.waitFor(deadline.toSeconds(), TimeUnit.SECONDS);
             process.destroyForcibly().waitFor();
             String output = Files.readString(file, StandardCharsets.UTF_8);
             assertThat(ended).as("%s ends: %s", command, output).isTrue();

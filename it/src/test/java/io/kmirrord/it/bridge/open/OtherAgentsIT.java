@@ -11,6 +11,7 @@ import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.process.Jdks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -38,7 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Other agents in the broker's JVM, and the newest JDK. */
 final class OtherAgentsIT {
     private static final int NODE = 1;
-    private static final Path JDK_25 = Path.of("/usr/lib/jvm/temurin-25-jdk-amd64");
 
     /** Rewrites every Kafka class at load, loads one early, and transforms it once more, as monitoring agents do. */
     private static final String SOURCE = """
@@ -90,9 +90,10 @@ final class OtherAgentsIT {
     @Test
     @Tag("long")
     void theBridgeRunsOnJdk25() throws Exception {
-        Assumptions.assumeTrue(Files.isDirectory(JDK_25), () -> "no JDK 25 at " + JDK_25);
+        Path jdk =
+                Jdks.find(25).orElseGet(() -> Assumptions.abort("No JDK 25 found: install one and set JAVA_HOME_25"));
         BridgeCluster bridges = BridgeCluster.start(
-                CLUSTERS, "jdk25", KafkaCluster.builder().version("4.4.0").javaHome(JDK_25));
+                CLUSTERS, "jdk25", KafkaCluster.builder().version("4.4.0").javaHome(jdk));
         assertMirrors(bridges);
         assertThat(bridges.kafka().node(NODE).logFile()).content().doesNotContain("io.kmirrord.bridge.shaded");
     }

@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.it.docker;
-
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+package io.kmirrord.deploy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /** The images of this repository, built from the packages of this build. */
 final class Images {
+    /** Addresses of the two brokers in the container network. */
+    static final String SOURCE = "west:19092";
+
+    static final String DESTINATION = "east:19092";
+
+    /** ImagesIT runs the daemon with these; ConfigFilesTest parses them without a Docker engine. */
+    static final String DAEMON_SETTINGS = "bootstrap.servers=" + DESTINATION + "\n" + """
+            bridge.socket=/run/kmirrord-bridge/bridge.sock
+            http.listen=0.0.0.0:9464
+            sources.unlisted.allowed=true
+            """;
+
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final Path PACKAGES = ROOT.resolve("deploy/target");
 
     private Images() {}
 
@@ -28,23 +34,11 @@ final class Images {
     }
 
     private static ImageFromDockerfile image(String folder, String name) throws IOException {
-        Path tar = tar(name);
+        Path tar = Packages.tar(name);
         return new ImageFromDockerfile("kmirrord-it-" + folder, true)
                 .withFileFromPath("docker", ROOT.resolve("docker"))
                 .withFileFromPath("deploy/target/" + tar.getFileName(), tar)
                 .withFileFromPath(
                         "Dockerfile", ROOT.resolve("docker").resolve(folder).resolve("Dockerfile"));
-    }
-
-    private static Path tar(String name) throws IOException {
-        assumeTrue(Files.isDirectory(PACKAGES), PACKAGES + " is not there: build the module deploy first");
-        try (Stream<Path> files = Files.list(PACKAGES)) {
-            List<Path> found = files.filter(
-                            file -> file.getFileName().toString().matches(name + "-[0-9].*\\.tar\\.gz"))
-                    .toList();
-            assumeTrue(
-                    found.size() == 1, "not one package " + name + " but " + found + ": build the module deploy anew");
-            return found.get(0);
-        }
     }
 }

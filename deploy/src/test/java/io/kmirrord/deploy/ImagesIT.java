@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.it.docker;
+package io.kmirrord.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -32,8 +32,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.DockerClientFactory;
+import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.containers.wait.strategy.Wait;
@@ -42,6 +44,7 @@ import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /** The published Kafka image as source, our Kafka image as destination, the daemon's image between them. */
+@Tag("docker")
 final class ImagesIT {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 3;
@@ -49,13 +52,6 @@ final class ImagesIT {
     private static final int HTTP_PORT = 9464;
     private static final Duration WAIT = Duration.ofMinutes(2);
     private static final DockerImageName STOCK = DockerImageName.parse("apache/kafka:4.4.0");
-    private static final String SETTINGS = """
-            mirror=west
-            topics=orders
-            source.bootstrap.servers=west:19092
-            bridge.socket=/run/kmirrord-bridge/bridge.sock
-            http.listen=0.0.0.0:9464
-            """;
 
     private final List<AutoCloseable> running = new ArrayList<>();
 
@@ -85,7 +81,7 @@ final class ImagesIT {
         running.add(
                 () -> DockerClientFactory.lazyClient().removeVolumeCmd(sockets).exec());
         KafkaContainer source =
-                keep(new KafkaContainer(STOCK).withNetwork(network).withListener("west:19092"));
+                keep(new KafkaContainer(STOCK).withNetwork(network).withListener(Images.SOURCE));
         source.start();
         Set<String> written = write(source.getBootstrapServers());
 
@@ -93,20 +89,33 @@ final class ImagesIT {
         KafkaContainer destination =
                 keep(new KafkaContainer(DockerImageName.parse(image).asCompatibleSubstituteFor("apache/kafka"))
                         .withNetwork(network)
+                        .withListener(Images.DESTINATION)
                         .withCreateContainerCmdModifier(command -> command.getHostConfig()
                                 .withBinds(new Bind(sockets, new Volume("/run/kmirrord-bridge")))));
         destination.start();
         GenericContainer<?> daemon = keep(new GenericContainer<>(Images.kmirrord())
                 .withNetwork(network)
                 .withExposedPorts(HTTP_PORT)
-                .withCopyToContainer(Transferable.of(SETTINGS), "/etc/kmirrord/kmirrord.properties")
+                .withCopyToContainer(Transferable.of(Images.DAEMON_SETTINGS), "/etc/kmirrord/kmirrord.properties")
                 .withCreateContainerCmdModifier(command ->
                         command.getHostConfig().withBinds(new Bind(sockets, new Volume("/run/kmirrord-bridge"))))
                 .waitingFor(Wait.forHttp("/readyz").forPort(HTTP_PORT).withStartupTimeout(WAIT)));
         daemon.start();
+        mirrorctl(daemon, "create", "west", "--source", Images.SOURCE, "--topics", TOPIC);
+        mirrorctl(daemon, "start", "west", "--timeout", "2m");
 
         assertThat(read(destination.getBootstrapServers(), written.size())).isEqualTo(written);
         assertThat(metrics(daemon)).contains("kmirrord_appended_bytes_total{mirror=\"west\"}");
+    }
+
+    private static void mirrorctl(GenericContainer<?> daemon, String... arguments)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("mirrorctl", "--bootstrap-server", Images.DESTINATION));
+        command.addAll(List.of(arguments));
+        ExecResult result = daemon.execInContainer(command.toArray(String[]::new));
+        assertThat(result.getExitCode())
+                .as("%s: %s%s%nDaemon log: %s", command, result.getStdout(), result.getStderr(), daemon.getLogs())
+                .isZero();
     }
 
     private static Set<String> write(String bootstrap) throws ExecutionException, InterruptedException {

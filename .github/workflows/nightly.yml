@@ -1,0 +1,60 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      shards: ${{ steps.list.outputs.shards }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        shell: bash
+        run: |
+          shards=$(.ci/run --list | jq --raw-input . | jq --slurp --compact-output .)
+          echo "shards=$shards" >>"$GITHUB_OUTPUT"
+
+  push:
+    uses: ./.github/workflows/ci.yml
+
+  # Includes the shard "docker": the runner has a Docker engine.
+  shard:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.list.outputs.shards) }}
+    uses: ./.github/workflows/ci.yml
+    with:
+      shard: ${{ matrix.shard }}
+
+  # The commands of the README, from a clean clone and without root.
+  readme:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        java: ["17", "25"]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+      - run: cli/mirrorctl demo
+      - run: ./mvnw -B verify
