@@ -28,6 +28,7 @@ import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.ProducerCommits;
 import io.kmirrord.daemon.sync.groups.ShareCommits;
 import io.kmirrord.daemon.sync.groups.StopSettling;
+import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -73,7 +74,8 @@ final class Coordination implements AutoCloseable {
             EventQueue node,
             Response.Hello hello,
             StateTopic topic,
-            StateWriter writer) {
+            StateWriter writer,
+            AllowedAddresses addresses) {
         this.topic = topic;
         controller = new ControllerCalls(bridge, config.runtime().backoff());
         StateTopicConfig impatient = config.destination().state().withTimeout(HEARTBEAT_TIMEOUT);
@@ -85,7 +87,7 @@ final class Coordination implements AutoCloseable {
                         topic,
                         heartbeats,
                         writer,
-                        new HeartbeatWriter.Self(hello.nodeId(), host(), Version.BUILD.text()),
+                        new HeartbeatWriter.Self(hello.nodeId(), host(), Version.BUILD.text(), addresses),
                         System::currentTimeMillis)
                 .start();
         admin = Admin.create(config.destination().client());

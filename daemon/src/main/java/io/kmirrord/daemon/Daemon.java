@@ -2,6 +2,7 @@
 package io.kmirrord.daemon;
 
 import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
@@ -12,6 +13,7 @@ import io.kmirrord.daemon.partition.EffectObserver;
 import io.kmirrord.daemon.partition.NodeWatch;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.net.NettyResources;
+import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicException;
@@ -20,6 +22,7 @@ import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -107,7 +110,14 @@ final class Daemon implements AutoCloseable {
         if (closed) {
             return;
         }
-        node.then(StateClients.open(config.destination().state(), false), (topic, problem) -> {
+        InheritedSources inherited = new InheritedSources(
+                config.sources(),
+                config.destination().dataDir(),
+                hello.clusterId(),
+                config.destination().stateTopic());
+        CompletableFuture<StateTopic> opening = CompletableFuture.runAsync(inherited::beforeOpening, io)
+                .thenCompose(nothing -> StateClients.open(config.destination().state(), false));
+        node.then(opening, (topic, problem) -> {
             if (topic == null) {
                 complain(problem);
                 if (problem instanceof StateTopicException refused
@@ -118,7 +128,28 @@ final class Daemon implements AutoCloseable {
             } else if (closed) {
                 topic.close();
             } else {
-                run(hello, topic, notice);
+                admit(hello, topic, notice, inherited);
+            }
+        });
+    }
+
+    /** Determines the allowed source addresses before anything connects to a source. */
+    private void admit(Response.Hello hello, StateTopic topic, RefusalNotice notice, InheritedSources inherited) {
+        CompletableFuture<AllowedAddresses> allowed = CompletableFuture.supplyAsync(
+                () -> inherited.allowed(
+                        () -> topic.read(InheritedSources::configs).join(),
+                        () -> bridge.send(new Request.Describe(List.of()), Response.Description.class)
+                                .join()),
+                io);
+        node.then(allowed, (addresses, problem) -> {
+            if (closed) {
+                topic.close();
+            } else if (addresses == null) {
+                topic.close();
+                complain(problem);
+                node.schedule(() -> open(hello, notice), OPEN_AGAIN);
+            } else {
+                run(hello, topic, notice, addresses);
             }
         });
     }
@@ -132,10 +163,11 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    private void run(Response.Hello hello, StateTopic topic, RefusalNotice notice) {
+    private void run(Response.Hello hello, StateTopic topic, RefusalNotice notice, AllowedAddresses addresses) {
         LOG.info("the state topic {} is open", config.destination().stateTopic());
         RunningDaemon started = new RunningDaemon(
-                config, network, bridge, pace, metrics, status, node, shards, io, hello, topic, observer, fatal);
+                config, network, bridge, pace, metrics, status, node, shards, io, hello, topic, addresses, observer,
+                fatal);
         running = started;
         node.repeat(
                 () -> {

@@ -40,6 +40,8 @@ final class DaemonStatus implements MetricsSource {
 
     private volatile Supplier<Map<String, ClientCertificate>> ofSources = Map::of;
 
+    private volatile Supplier<List<String>> sourceNotes = List::of;
+
     /** @param certificate that the destination is shown */
     DaemonStatus(long fetchLimit, FetchPace pace, NettyResources network, Optional<ClientCertificate> certificate) {
         this.pace = pace;
@@ -69,6 +71,15 @@ final class DaemonStatus implements MetricsSource {
         topic = opened;
         actors = acting;
         ownership = owned;
+    }
+
+    void sourceNotes(Supplier<List<String>> current) {
+        sourceNotes = current;
+    }
+
+    @Override
+    public List<String> notes() {
+        return sourceNotes.get();
     }
 
     @Override

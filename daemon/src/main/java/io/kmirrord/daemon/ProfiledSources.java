@@ -9,6 +9,7 @@ import io.kmirrord.daemon.source.profile.SourceProfiles;
 import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.protocol.client.NettyWireClient;
 import io.kmirrord.protocol.net.NettyResources;
+import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import java.time.Duration;
 import java.util.Map;
@@ -16,12 +17,16 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to sources as the profiles of this host say. Thread-safe. */
-record ProfiledSources(SourceProfiles profiles, NettyResources network) implements SourceClients {
+record ProfiledSources(SourceProfiles profiles, AllowedAddresses addresses, NettyResources network)
+        implements SourceClients {
 
     @Override
     public SourceConnection open(String mirror, SourceSettings settings, @Nullable String clusterId)
             throws ProfileException {
-        SourceProfile profile = profiles.of(settings);
+        boolean allowed = AllowedAddresses.entry(mirror, settings)
+                .filter(addresses::allows)
+                .isPresent();
+        SourceProfile profile = allowed ? SourceProfile.unlisted(settings) : profiles.of(settings);
         WireConfig defaults = WireConfig.of(profile.bootstrap(), "kmirrord-" + mirror, new Random());
         WireConfig config = defaults.withAddressMap(profile.addresses())
                 .withTimeouts(

@@ -22,6 +22,7 @@ import io.kmirrord.daemon.verify.ClusterConnector;
 import io.kmirrord.daemon.verify.Verifier;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.net.NettyResources;
+import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statetopic.ProgressReader;
 import io.kmirrord.statetopic.ProgressWriter;
 import io.kmirrord.statetopic.StateTopic;
@@ -58,12 +59,13 @@ final class RunningDaemon implements AutoCloseable {
             ExecutorService io,
             Response.Hello hello,
             StateTopic topic,
+            AllowedAddresses addresses,
             EffectObserver observer,
             Consumer<String> fatal) {
         this.topic = topic;
         writer = StateClients.transactionalWriter(config.destination().state(), topic, hello.nodeId());
         progress = StateClients.progressWriter(config.destination().state());
-        coordination = new Coordination(config, bridge, node, hello, topic, writer);
+        coordination = new Coordination(config, bridge, node, hello, topic, writer, addresses);
         SalvageStore salvages = new SalvageStore(
                 config.destination().salvageDir(),
                 new SalvageStore.Owner(hello.nodeId(), Coordination.host()),
@@ -73,7 +75,7 @@ final class RunningDaemon implements AutoCloseable {
         inventory.start();
         SourceProfiles profiles =
                 new SourceProfiles(config.sources().dir(), config.sources().unlistedAllowed(), Coordination.host());
-        ProfiledSources sources = new ProfiledSources(profiles, network);
+        ProfiledSources sources = new ProfiledSources(profiles, addresses, network);
         engine = new Engine(
                 new EngineParts(
                         node,
@@ -103,6 +105,7 @@ final class RunningDaemon implements AutoCloseable {
                 shards);
         coordination.sources(engine);
         new ProfileReports(node, topic, writer, profiles, hello.nodeId()).start();
+        status.sourceNotes(new SourceNotes(addresses, profiles).start(node, topic));
         topic.listen(engine);
         status.running(topic, engine::statuses, coordination::ownership, profiles::certificates);
         checks = new SourceChecks(

@@ -72,6 +72,12 @@ public enum CliError {
             2026,
             "nothing of mirror '%s' was started, and every topic is as it was: %s%s",
             "nothing, to keep them; --dry-run shows them again"),
+    ADDRESS_REJECTED(
+            2027,
+            "mirror '%s' cannot use the source address %s: the daemons on nodes %s require a source profile. Nothing was changed",
+            "write the address as bootstrap.servers to /etc/kmirrord/sources/NAME.properties on the host of every node, then"
+                    + " retry with the profile NAME as the source. For a trial, set sources.unlisted.allowed=true on every"
+                    + " daemon and restart it"),
 
     NOT_AUTHORIZED(
             3001,

@@ -3,12 +3,13 @@ package io.kmirrord.cli.io;
 
 import io.kmirrord.statemachine.settings.Printable;
 import java.io.Console;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The operator at the keyboard, if there is one. */
 @FunctionalInterface
 public interface Terminal {
-    /** Asks, and returns what was typed; empty if nobody can answer, as in a script. */
+    /** Prompts, and returns what was typed: an empty string at end of input. Empty only without a terminal, as in a script. */
     Optional<String> ask(String question);
 
     /** Returns whether this process has one: both its input and its output are a terminal. */
@@ -18,12 +19,26 @@ public interface Terminal {
 
     /** Returns that of this process. */
     static Terminal ofThisProcess() {
-        return question -> console().map(console -> console.readLine("%s", Printable.lines(question)));
+        return question -> console()
+                // Ctrl-D declines the prompt. It must not look like a script, which proceeds.
+                .map(console -> Objects.requireNonNullElse(console.readLine("%s", Printable.lines(question)), ""));
     }
 
     private static Optional<Console> console() {
         // From Java 22 on there is a console without a terminal too, unless it is this one.
         System.setProperty("jdk.console", "java.base");
-        return Optional.ofNullable(System.console());
+        return Optional.ofNullable(System.console()).filter(Terminal::isInteractive);
+    }
+
+    /** The property above has no effect if the JVM has already created its console, so Java 22 and later are asked directly. */
+    private static boolean isInteractive(Console console) {
+        if (Runtime.version().feature() < 22) {
+            return true;
+        }
+        try {
+            return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot call Console.isTerminal on Java " + Runtime.version(), e);
+        }
     }
 }

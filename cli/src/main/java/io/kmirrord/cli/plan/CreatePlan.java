@@ -57,7 +57,7 @@ public record CreatePlan(String mirror, Map<String, String> config, TopicPattern
                 List.of("create mirror " + mirror + " of " + SourceSettings.name(config)),
                 records,
                 List.of(),
-                List.of("nothing is mirrored yet: mirrorctl start " + mirror
+                List.of("replication has not started; to start it, run: mirrorctl start " + mirror
                         + (includes.isEmpty() ? " --topics PATTERN,..." : "")));
     }
 }

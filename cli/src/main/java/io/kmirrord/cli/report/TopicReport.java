@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
@@ -65,6 +66,12 @@ record TopicReport(
                 Durations.utc(desired.atMs()),
                 Reason.ofTopic(desired, !states.isEmpty(), topic),
                 partitions);
+    }
+
+    /** Deprecated alias of {@code desired} in JSON and YAML, which scripts of the first release read. */
+    @JsonProperty
+    String wished() {
+        return desired;
     }
 
     TopicReport onlyFailed() {

@@ -61,9 +61,7 @@ final class ApplyCommand extends ClusterVerb {
         var rows = new ArrayList<Row>();
         try (var destination = open(!dryRun && !wanted.isEmpty())) {
             // All are decided before the first is written: one that is refused must not leave half of the file applied.
-            destination.readToEnd(view -> decisions.values().stream()
-                    .map(decide -> decide.apply(view))
-                    .toList());
+            new AddressCheck(this).run(destination, decisions.values());
             decisions.forEach((mirror, decide) -> rows.add(carryOut(destination, mirror, decide, stamp)));
             if (prune) {
                 rows.addAll(prune(destination, decisions.keySet(), stamp));

@@ -84,6 +84,7 @@ final class ConfigCommand extends MirrorVerb {
         var stamp = context().stamp();
         try (var destination = open(false)) {
             if (!plan.isEmpty()) {
+                new AddressCheck(this).run(destination, List.of(view -> plan.decide(view, stamp)));
                 return new Change(this, change, "config", mirror, stamp)
                         .run(destination, view -> plan.decide(view, stamp));
             }

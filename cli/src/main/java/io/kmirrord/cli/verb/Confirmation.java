@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Asks the operator to confirm a command that cannot be undone. Filled by the parser. */
+/** Prompts the operator to confirm a command that cannot be undone. Filled by the parser. */
 final class Confirmation {
-    @Option(names = "--yes", description = "Do not ask before it, as in a script.")
+    @Option(names = "--yes", description = "Do not prompt for confirmation. Recommended in scripts.")
     private boolean yes;
 
     /** Returns whether the operator must confirm. */
@@ -19,31 +19,32 @@ final class Confirmation {
     }
 
     /**
-     * Names both clusters and what is done, and returns once the mirror's name was typed.
+     * Names both clusters and the effect, and returns once the mirror's name was typed. Without a terminal it prints a warning
+     * and returns: a failover script that was written before the prompt existed must still work in a disaster.
      *
-     * @param what the command does, such as "ends mirroring of 2 topics"
+     * @param what the command does, such as "stops replication of 2 topics"
      * @throws io.kmirrord.cli.io.CliException NOT_AGREED
      */
     void ask(MirrorVerb verb, String name, Destination destination, String what) {
         if (yes) {
             return;
         }
-        var mirror = verb.mirror;
-        var source = Objects.requireNonNullElse(
+        String mirror = verb.mirror;
+        String source = Objects.requireNonNullElse(
                 destination
                         .read(view -> MirrorSnapshot.definition(view, mirror))
                         .sourceClusterId(),
-                "unknown, since it never answered");
-        var typed = verb.context()
-                .terminal()
-                .ask(String.join(
-                        System.lineSeparator(),
-                        name + " " + mirror + " " + what,
-                        "source: cluster " + source + "; destination: cluster " + destination.clusterId(),
-                        "Type the mirror's name to go on: "));
-        if (!typed.map(String::trim).equals(Optional.of(mirror))) {
-            throw CliError.NOT_AGREED.with(
-                    name, mirror, typed.isEmpty() ? "nobody can be asked; it " + what : "not its name");
+                "unknown (it has never responded)");
+        String effect = name + " " + mirror + " " + what + System.lineSeparator() + "source: cluster " + source
+                + "; destination: cluster " + destination.clusterId();
+        Optional<String> typed =
+                verb.context().terminal().ask(effect + System.lineSeparator() + "Type the mirror's name to continue: ");
+        if (typed.isEmpty()) {
+            verb.note(effect);
+            verb.note("Warning: there is no terminal to prompt on, so " + name
+                    + " proceeds without confirmation. Add --yes to confirm it explicitly in a script.");
+        } else if (!typed.get().trim().equals(mirror)) {
+            throw CliError.NOT_AGREED.with(name, mirror, "'" + typed.get().trim() + "' is not its name");
         }
     }
 }

@@ -22,42 +22,46 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = {
-            "Defines a mirror of a source cluster. Nothing is copied before it is started.",
-            "Creates the state topic with the first mirror."
+            "Defines a mirror of a source cluster. Replication does not start until you run start.",
+            "The first mirror also creates the state topic."
         })
 final class CreateCommand extends ClusterVerb {
-    @Parameters(paramLabel = "MIRROR", description = "Its name: 1 to 100 of the characters a-z A-Z 0-9 . _ -")
+    @Parameters(paramLabel = "MIRROR", description = "Mirror name: 1 to 100 of the characters a-z A-Z 0-9 . _ -")
     private String mirror = "";
 
     @Option(
             names = "--source",
             paramLabel = "PROFILE",
-            description =
-                    "Name of the source's profile, which each daemon's host has as a file; or HOST:PORT[,HOST:PORT] of a"
-                            + " source in plain text, where the daemons allow that.")
+            description = "Name of the source profile, a file on the host of every daemon. If the daemons set"
+                    + " sources.unlisted.allowed=true, also HOST:PORT[,HOST:PORT] of a PLAINTEXT source.")
     private Optional<String> source = Optional.empty();
 
     @Option(names = "--config", paramLabel = "FILE", description = "Properties file with the mirror's settings.")
     private Optional<Path> config = Optional.empty();
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting; wins over the file.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A mirror setting. Overrides --config.")
     private List<String> set = List.of();
 
     @Option(
             names = "--topics",
             paramLabel = "PATTERN",
             split = ",",
-            description = "Topic names and RE2 patterns of whole names, comma-separated, that start takes by default.")
+            description =
+                    "Topics that start replicates by default: comma-separated names or RE2 patterns that match the whole name.")
     private List<String> includes = List.of();
 
-    @Option(names = "--exclude", paramLabel = "PATTERN", split = ",", description = "The same, never mirrored.")
+    @Option(
+            names = "--exclude",
+            paramLabel = "PATTERN",
+            split = ",",
+            description = "Topics that are never replicated, in the format of --topics.")
     private List<String> excludes = List.of();
 
     @Option(
             names = "--check",
             description =
-                    "Have every daemon try everything that the mirror will ask of its source, and create the mirror only if"
-                            + " all of them succeed. With --dry-run: only try.")
+                    "Test connectivity and permissions on the source from every daemon, and create the mirror only if all"
+                            + " checks pass. With --dry-run, only run the checks.")
     private boolean check;
 
     @Mixin
@@ -81,13 +85,15 @@ final class CreateCommand extends ClusterVerb {
                         .run(destination, create.check(), stamp.operationId());
                 note(report.summary());
                 if (!report.isOk() && !change.dryRun()) {
-                    note("create " + mirror + ": nothing was created, as not every daemon can use the source");
+                    note("create " + mirror
+                            + ": nothing was created, because at least one daemon failed the source check");
                 }
                 if (change.dryRun() || !report.isOk()) {
                     print(report);
                     return change.dryRun() ? report.exitCode() : ExitCode.REFUSED;
                 }
             }
+            new AddressCheck(this).run(destination, List.of(view -> create.decide(view, stamp)));
             return carried.run(destination, view -> create.decide(view, stamp));
         } catch (CliException e) {
             if (change.dryRun() && !check && e.error() == CliError.STATE_TOPIC_MISSING) {
@@ -98,7 +104,7 @@ final class CreateCommand extends ClusterVerb {
                         ChangeReport.Phase.DRY_RUN,
                         plan.steps(),
                         List.of(),
-                        List.of("there is no state topic: it would be created first"),
+                        List.of("the state topic does not exist and would be created first"),
                         Map.of()));
             }
             throw e;

@@ -9,8 +9,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "delete",
         description = {
-            "Removes a mirror whose topics are all STOPPED. Topics and their data stay.",
-            "On a terminal it asks first; a script gives --yes."
+            "Deletes a mirror whose topics are all STOPPED. The topics and their data are kept.",
+            "On a terminal, prompts for confirmation unless --yes is given."
         })
 final class DeleteCommand extends MirrorVerb {
     @Mixin

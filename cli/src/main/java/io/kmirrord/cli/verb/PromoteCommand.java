@@ -18,14 +18,13 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "promote",
         description = {
-            "Waits until the destination has all that the source has, syncs group offsets once more, then makes the topics"
-                    + " writable.",
-            "Stop the producers at the source first: while they write, the wait does not end. When --timeout is over, who"
-                    + " still writes is reported, everything goes on being mirrored, and the exit code is 8.",
-            "The stop that follows has as long again. On a terminal it asks first; a script gives --yes."
+            "Waits until the replication lag is zero, syncs group offsets a final time, then makes the topics writable.",
+            "Stop the producers on the source first. If the lag is not zero when --timeout expires, the command reports"
+                    + " the active producers, replication continues, and the exit code is 8.",
+            "The stop that follows has its own --timeout. On a terminal, prompts for confirmation unless --yes is given."
         })
 final class PromoteCommand extends MirrorVerb {
-    private static final String GOES_ON = "nothing is stopped, and everything goes on being mirrored";
+    private static final String GOES_ON = "no topic was stopped, and replication continues";
 
     @Mixin
     private TopicOptions topics = new TopicOptions();
@@ -55,7 +54,8 @@ final class PromoteCommand extends MirrorVerb {
                         this,
                         DesiredStateVerb.PROMOTE.toString(),
                         destination,
-                        "waits until all of the source is here, then ends mirroring and makes the topics writable here: "
+                        "waits until the replication lag is zero, then stops replication and makes these topics writable on the"
+                                + " destination: "
                                 + Texts.some(names));
                 // The answer may have taken long: the time of the daemons begins now.
                 var promote = new PromotePlan(mirror, patterns, daemonsNowMs(destination) + timeout.toMillis());
@@ -96,8 +96,9 @@ final class PromoteCommand extends MirrorVerb {
         }
         var failure = "LAG".equals(outcome.details().get("code"))
                 ? CliError.LAGGING.withRemedy(
-                        "stop the producers there and promote again; mirrorctl failover " + mirror
-                                + " stops with what is here",
+                        "stop the producers on the source, then retry. To accept the loss of unreplicated records instead, run"
+                                + " `mirrorctl failover " + mirror
+                                + "`",
                         mirror,
                         outcome.message())
                 : CliError.REFUSED_BY_DAEMON.with("promote", mirror, outcome.message(), "");

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Implements {@code mirrorctl stop} and {@code mirrorctl failover}, two names for one operation. */
-final class StopCommand extends DesiredStateCommand {
+/** Implements {@code mirrorctl stop}. {@link FailoverCommand} is the same operation under another name. */
+class StopCommand extends DesiredStateCommand {
     @Option(names = "--degraded", description = "List partitions without a leader instead of waiting for them.")
     private boolean degraded;
 
@@ -33,7 +33,7 @@ final class StopCommand extends DesiredStateCommand {
         return !degraded;
     }
 
-    /** Mirroring does not go on after it, so somebody must have meant this mirror. */
+    /** A stop cannot be undone, so the operator confirms that this is the intended mirror. */
     @Override
     void agree(Destination destination, Function<StateView, Plan> decide) {
         if (!agreement.isOpen() || change.dryRun()) {
@@ -48,8 +48,9 @@ final class StopCommand extends DesiredStateCommand {
                 this,
                 verb.toString(),
                 destination,
-                "ends mirroring of " + names.size() + " topics and makes them writable here: " + Texts.some(names)
-                        + "; " + loss(destination.progressAtHand(mirror).values(), Set.copyOf(names)));
+                "stops replication of " + names.size() + " topics and makes them writable on the destination: "
+                        + Texts.some(names) + "; "
+                        + loss(destination.progressAtHand(mirror).values(), Set.copyOf(names)));
     }
 
     /** Returns what the daemons last reported of records of the source that would be left behind. */
@@ -59,13 +60,13 @@ final class StopCommand extends DesiredStateCommand {
                 .filter(report -> topics.contains(report.topic()) && report.sourceEnd() >= 0)
                 .toList();
         if (known.isEmpty()) {
-            return "how many records of the source are not here is not known";
+            return "the number of records that have not been replicated is unknown";
         }
         var records = known.stream()
                 .mapToLong(report -> Math.max(0, report.sourceEnd() - report.localEnd()))
                 .sum();
         var oldestMs = known.stream().mapToLong(PartitionProgress::atMs).min().orElse(0);
-        return records + " records of the source are not here, as last known of " + known.size() + " partitions at "
+        return records + " records have not been replicated, as last reported for " + known.size() + " partitions at "
                 + Durations.utc(oldestMs);
     }
 }

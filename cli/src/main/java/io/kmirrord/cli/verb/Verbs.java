@@ -93,7 +93,7 @@ public final class Verbs {
                         "Ends mirroring and makes the topics writable, with or without the source.",
                         "On a terminal it asks first; a script gives --yes."))
                 .addSubcommand(named(
-                        new StopCommand(DesiredStateVerb.FAILOVER),
+                        new FailoverCommand(),
                         "failover",
                         "Makes the topics writable at once, whether the source lives or not.",
                         "What the source has not sent by now is left out. On a terminal it asks first; a script gives --yes.",

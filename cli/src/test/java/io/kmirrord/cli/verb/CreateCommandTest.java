@@ -38,7 +38,7 @@ final class CreateCommandTest {
                 "orders,u.*",
                 "--exclude",
                 "u1");
-        assertThat(run.err()).isEmpty();
+        assertThat(run.err()).startsWith("Warning: no running daemon reports").hasLineCount(1);
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("create west: done").contains("mirrorctl start west");
         assertThat(cluster.createAsked()).isTrue();
@@ -102,7 +102,7 @@ final class CreateCommandTest {
         cluster.failOpening(() -> CliError.STATE_TOPIC_MISSING.with("no topic"));
         var missing = cluster.run("create", "west", "--source", "a:1", "--dry-run");
         assertThat(missing.exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(missing.out()).contains("it would be created first");
+        assertThat(missing.out()).contains("would be created first");
         assertThat(cluster.createAsked()).isFalse();
         assertThat(cluster.state.written()).isEmpty();
     }

@@ -168,12 +168,12 @@ final class EveryVerbTest {
 
     @ParameterizedTest
     @MethodSource("lines")
-    void withoutATerminalOnlyWhatCannotBeTakenBackNeedsYes(String line) {
+    void withoutATerminalOnlyWhatCannotBeTakenBackWarns(String line) {
         var cluster = VerbFixture.west();
         cluster.type(null);
         var run = run(cluster, line);
         answers(run);
-        assertThat(run.err().contains("KM2025"))
+        assertThat(run.err().contains("proceeds without confirmation"))
                 .as(run.err())
                 .isEqualTo(Set.of("stop", "failover", "promote").contains(verb(line)));
     }

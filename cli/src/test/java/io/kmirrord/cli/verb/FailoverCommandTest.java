@@ -69,13 +69,13 @@ final class FailoverCommandTest {
         obey(cluster, StateName.STOPPED);
         var report = Samples.progress("west", "orders", 0, 1_300, 1_100);
         cluster.progress.put(report.partition(), report);
-        cluster.type(null);
-        refused(cluster, cluster.run("failover", "west"), CliError.NOT_AGREED, "nobody can be asked", "--yes");
+        cluster.type("");
+        refused(cluster, cluster.run("failover", "west"), CliError.NOT_AGREED, "not its name", "--yes");
         cluster.type("orders");
         var asked = cluster.run("failover", "west");
         assertThat(asked.err())
-                .contains("makes them writable here: orders, users; 200 records of the source are not here")
-                .contains("Type the mirror's name to go on: ");
+                .contains("makes them writable on the destination: orders, users; 200 records have not been replicated")
+                .contains("Type the mirror's name to continue: ");
         refused(cluster, asked, CliError.NOT_AGREED, "not its name");
         cluster.type(null);
         assertThat(cluster.run("failover", "west", "--dry-run").exitCode()).isEqualTo(ExitCode.OK);

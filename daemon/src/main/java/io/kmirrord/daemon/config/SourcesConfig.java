@@ -9,9 +9,13 @@ import java.nio.file.Path;
  *
  * @param dir folder of the source profiles, NAME.properties
  * @param unlistedAllowed mirrors may name sources without a profile, by their addresses and in plain text
+ * @param unlistedSet the file sets {@code sources.unlisted.allowed}, to either value
  */
-public record SourcesConfig(Path dir, boolean unlistedAllowed) {
+public record SourcesConfig(Path dir, boolean unlistedAllowed, boolean unlistedSet) {
     static SourcesConfig from(SettingsReader settings) {
-        return new SourcesConfig(settings.get(DaemonSetting.SOURCES_DIR), settings.get(DaemonSetting.SOURCES_UNLISTED));
+        return new SourcesConfig(
+                settings.get(DaemonSetting.SOURCES_DIR),
+                settings.get(DaemonSetting.SOURCES_UNLISTED),
+                settings.isSet(DaemonSetting.SOURCES_UNLISTED.key()));
     }
 }

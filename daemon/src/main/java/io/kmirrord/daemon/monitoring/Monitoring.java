@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * Serves the pages and reports to systemd. To be made before the engine, which counts into
@@ -52,7 +53,9 @@ public final class Monitoring implements AutoCloseable {
                             metrics::scrape,
                             () -> HealthChecks.liveness(queues, QUEUE_TIMEOUT),
                             () -> HealthChecks.readiness(snapshots.current()),
-                            () -> HealthChecks.notes(snapshots.current())));
+                            () -> Stream.concat(
+                                            HealthChecks.notes(snapshots.current()).stream(), engine.notes().stream())
+                                    .toList()));
         } catch (IOException e) {
             metrics.close();
             throw e;

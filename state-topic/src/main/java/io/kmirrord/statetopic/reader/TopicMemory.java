@@ -18,15 +18,20 @@ import org.apache.kafka.common.Uuid;
  * knows nothing of the states that the logs are in (hazards.md#lost-state-topic). Daemons may share the file. Confined
  * to one thread.
  */
-final class TopicMemory {
+public final class TopicMemory {
     private final Path file;
     private final String topic;
 
-    TopicMemory(Path dir, String clusterId, String topic) {
+    public TopicMemory(Path dir, String clusterId, String topic) {
         this.topic = topic;
         this.file = dir.resolve("state-topics")
                 .resolve(URLEncoder.encode(clusterId, StandardCharsets.UTF_8))
                 .resolve(topic + ".id");
+    }
+
+    /** Returns the file, which exists once a daemon of any release has opened the state topic with this folder. */
+    public Path file() {
+        return file;
     }
 
     /**

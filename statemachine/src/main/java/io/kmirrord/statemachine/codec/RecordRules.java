@@ -99,6 +99,7 @@ record RecordRules(long writtenMs) {
 
     /** The fields that are {@code @Nullable}. The annotation is not available at run time. */
     private static final Set<String> NULLABLE = Set.of(
+            "Heartbeat.allowedAddresses",
             "Mirror.sourceClusterId",
             "MirrorTopic.topicId",
             "Memory.lastStop",

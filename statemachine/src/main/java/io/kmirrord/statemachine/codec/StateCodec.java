@@ -269,6 +269,7 @@ public final class StateCodec {
         }
         if (value.has("bridgeLinked")) {
             value.putIfAbsent("problem", TextNode.valueOf(""));
+            value.putIfAbsent("allowedAddresses", mapper.nullNode());
         }
         if (value.path("cutsFollowed") instanceof ArrayNode cuts) {
             value.putIfAbsent(

@@ -481,9 +481,28 @@ public sealed interface RecordValue {
      *
      * @param beat counts; never falls, restarts included, because it begins at the wall clock
      * @param problem why the daemon does nothing, and what to do about it; empty if it acts
+     * @param allowedAddresses entries of {@link io.kmirrord.statemachine.settings.AllowedAddresses}; null if the daemon does not
+     *     report them. Only {@code mirrorctl} reads them: no daemon takes permissions from the state topic
      */
-    record Heartbeat(long beat, String host, String daemonVersion, boolean bridgeLinked, long atMs, String problem)
+    record Heartbeat(
+            long beat,
+            String host,
+            String daemonVersion,
+            boolean bridgeLinked,
+            long atMs,
+            String problem,
+            @Nullable List<String> allowedAddresses)
             implements RecordValue {
+        public Heartbeat {
+            allowedAddresses = allowedAddresses == null ? null : List.copyOf(allowedAddresses);
+        }
+
+        /** Of a daemon that does not report its allowed addresses. */
+        public Heartbeat(
+                long beat, String host, String daemonVersion, boolean bridgeLinked, long atMs, String problem) {
+            this(beat, host, daemonVersion, bridgeLinked, atMs, problem, null);
+        }
+
         /** Of a daemon that acts. */
         public Heartbeat(long beat, String host, String daemonVersion, boolean bridgeLinked, long atMs) {
             this(beat, host, daemonVersion, bridgeLinked, atMs, "");

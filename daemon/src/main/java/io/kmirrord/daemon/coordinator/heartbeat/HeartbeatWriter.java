@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.heartbeat;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -49,7 +50,7 @@ public final class HeartbeatWriter {
     private final NavigableSet<Long> unread = new TreeSet<>();
 
     /** Identity of this daemon. {@code host} and {@code version} are for operators. */
-    public record Self(int nodeId, String host, String version) {}
+    public record Self(int nodeId, String host, String version, AllowedAddresses addresses) {}
 
     /**
      * @param writer for heartbeats alone
@@ -152,7 +153,14 @@ public final class HeartbeatWriter {
         long written = beat;
         StateRecord record = new StateRecord(
                 new RecordKey.Heartbeat(self.nodeId()),
-                new RecordValue.Heartbeat(written, self.host(), self.version(), nowLinked, time));
+                new RecordValue.Heartbeat(
+                        written,
+                        self.host(),
+                        self.version(),
+                        nowLinked,
+                        time,
+                        "",
+                        self.addresses().entries()));
         queue.then(writer.write(List.of(record)), (done, problem) -> {
             writing = false;
             if (problem != null) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.monitoring.metrics;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Registered by the engine: returns its state. */
@@ -14,4 +15,9 @@ public interface MetricsSource {
      * @return completes on any thread; exceptionally when there is no answer, which counts as none
      */
     CompletionStage<DaemonSnapshot> snapshot();
+
+    /** Returns additional lines for the {@code notes} of the health pages. Called from any thread; must not block. */
+    default List<String> notes() {
+        return List.of();
+    }
 }

@@ -70,16 +70,26 @@ public final class SourceProfiles {
     }
 
     private SourceProfile unlisted(SourceSettings source) throws ProfileException {
-        String addresses = String.join(",", source.bootstrap());
         if (!unlistedAllowed) {
-            throw new ProfileException(
-                    "the source is named by its address, " + addresses + ", which the daemon on host "
-                            + host + " does not allow; write bootstrap.servers=" + addresses + " and its login to "
-                            + dir.resolve("NAME.properties")
-                            + " on the host of every node, and name it: mirrorctl config MIRROR"
-                            + " --unset source.bootstrap.servers --set source.profile=NAME");
+            throw new ProfileException(rejection("MIRROR", source));
         }
         return SourceProfile.unlisted(source);
+    }
+
+    /** Returns why this host does not connect to a source that is named by address, and what the operator can do. */
+    public String rejection(String mirror, SourceSettings source) {
+        return "the source is named by its address, " + String.join(",", source.bootstrap())
+                + ", which the daemon on host " + host + " does not allow. " + migration(mirror, source);
+    }
+
+    /** Returns the steps that move a mirror from an address to a profile. */
+    public String migration(String mirror, SourceSettings source) {
+        boolean mapped = !source.addressMap().isEmpty();
+        return "To use a source profile, write bootstrap.servers=" + String.join(",", source.bootstrap())
+                + (mapped ? " and address.map=" + source.addressMap() : "") + " to "
+                + dir.resolve("NAME.properties") + " on the host of every node, then run `mirrorctl config " + mirror
+                + " --unset source.bootstrap.servers" + (mapped ? " --unset source.address.map" : "")
+                + " --set source.profile=NAME`";
     }
 
     private synchronized Known read(String name) {

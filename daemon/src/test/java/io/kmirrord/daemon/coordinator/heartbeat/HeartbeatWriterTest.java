@@ -7,6 +7,7 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.StateTopicException;
@@ -34,7 +35,13 @@ final class HeartbeatWriterTest {
 
     private void start() {
         new HeartbeatWriter(
-                        queue, bridge, topic, topic, ofStates, new HeartbeatWriter.Self(3, "host", "1.0"), clock::get)
+                        queue,
+                        bridge,
+                        topic,
+                        topic,
+                        ofStates,
+                        new HeartbeatWriter.Self(3, "host", "1.0", AllowedAddresses.NONE),
+                        clock::get)
                 .start();
     }
 

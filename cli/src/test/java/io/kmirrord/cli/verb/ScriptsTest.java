@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.FakeCluster.Run;
+import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Json;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Scripts that were written for the first release, which never prompted. */
+final class ScriptsTest {
+    private static final String WARNING = "proceeds without confirmation. Add --yes";
+
+    private final FakeCluster cluster = VerbFixture.west();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop", "failover", "promote"})
+    void withoutATerminalAStopProceedsAndWarns(String verb) {
+        cluster.type(null);
+        cluster.state.react(ScriptsTest::daemons);
+        Run run = cluster.run(verb, "west");
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+        assertThat(run.err()).contains(WARNING);
+        assertThat(VerbFixture.values(cluster, RecordValue.MirrorTopic.class))
+                .hasSize(2)
+                .allMatch(topic -> topic.desired() == Desired.STOPPED);
+    }
+
+    private static List<StateRecord> daemons(StateRecord record) {
+        if (record.key() instanceof RecordKey.Request key && record.value() != null) {
+            return List.of(new StateRecord(
+                    new RecordKey.RequestOutcome("west", key.requestId()),
+                    new RecordValue.Outcome(true, "no lag", 1, FakeCluster.NOW_MS, Map.of())));
+        }
+        return record.key() instanceof RecordKey.MirrorTopic
+                ? List.of(
+                        Samples.state("west", "orders", 0, StateName.STOPPED, 20),
+                        Samples.state("west", "orders", 1, StateName.STOPPED, 20),
+                        Samples.state("west", "users", 0, StateName.STOPPED, 20))
+                : List.of();
+    }
+
+    @Test
+    void withoutATerminalDeleteProceedsAndWarnsUnlessConfirmed() {
+        cluster.type(null);
+        cluster.state.seed(Samples.mirror("one"), Samples.mirror("two"));
+        assertThat(cluster.run("delete", "one").err()).contains(WARNING);
+        assertThat(cluster.run("delete", "two", "--yes").err()).doesNotContain("Warning");
+        assertThat(cluster.state.view().mirrors()).containsExactly("west");
+    }
+
+    @Test
+    void confirmWithTheMirrorsNameReplacesThePrompt() {
+        cluster.type("anything else");
+        VerbFixture.obey(cluster, StateName.STOPPED);
+        Run run = cluster.run("failover", "west", "--degraded", "--confirm", "west");
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+        assertThat(run.err()).contains("no longer lowers min.insync.replicas").doesNotContain("Type the");
+    }
+
+    @Test
+    void confirmWithAnotherNameStopsNothing() {
+        cluster.type(null);
+        Run run = cluster.run("failover", "west", "--confirm", "east");
+        VerbFixture.refused(cluster, run, CliError.NOT_AGREED, "--confirm 'east'");
+    }
+
+    @Test
+    void wishedIsAnAliasOfDesired() throws IOException {
+        JsonNode described = Json.MAPPER.readTree(
+                cluster.run("describe", "west", "--output", "json").out());
+        assertThat(described.findValuesAsText("wished"))
+                .containsExactly("MIRRORING", "MIRRORING")
+                .isEqualTo(described.findValuesAsText("desired"));
+    }
+}
