@@ -27,7 +27,7 @@ final class Host implements AutoCloseable {
     private static final String SCRIPT =
             Path.of("src", "test", "sh", "boot-host").toAbsolutePath().toString();
     private static final Duration BOOT = Duration.ofMinutes(2);
-    private static final String NAME_OF_THE_MIRROR = "Type the mirror's name to go on: ";
+    private static final String NAME_OF_THE_MIRROR = "Type the mirror's name to continue: ";
     /** Ends of the questions to an operator, with the answers. */
     private static final Map<String, String> ANSWERS =
             Map.of(NAME_OF_THE_MIRROR, "", "[Y/n] ", "y", "[default=N] ? ", "");
