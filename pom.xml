@@ -77,10 +77,13 @@
 
     <!-- Extra JVM arguments of one module's tests. -->
     <test.jvm.args/>
-    <!-- Tests tagged long run with -Plong only. -->
-    <test.excludedGroups>long</test.excludedGroups>
-    <!-- Test classes against brokers wait more than they compute: two at a time, each JVM with clusters of its own. -->
-    <it.forks>2</it.forks>
+    <!-- The JUnit tag expression of the first tier: unit tests have no tag. .ci/shards lists the other tiers. -->
+    <test.groups>none() | invariant</test.groups>
+    <!-- Integration tests wait as much as they compute, so two cores run three classes, each in its own JVM. -->
+    <it.forks>3</it.forks>
+    <!-- Failsafe itself ignores -DskipTests. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <spotless.goal>apply</spotless.goal>
   </properties>
 
@@ -300,7 +303,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <excludedGroups>${test.excludedGroups}</excludedGroups>
+            <groups>${test.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
             <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.leakDetection.level=paranoid ${test.jvm.args}</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -312,7 +315,12 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${it.forks}</forkCount>
-            <excludedGroups>${test.excludedGroups}</excludedGroups>
+            <!-- Classes that share a fixture are neighbours, and a failure can be repeated in the same order. -->
+            <runOrder>alphabetical</runOrder>
+            <systemPropertyVariables>
+              <testkit.class.archives>true</testkit.class.archives>
+            </systemPropertyVariables>
+            <groups>${test.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
             <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.leakDetection.level=paranoid ${test.jvm.args}</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -479,9 +487,34 @@
       </properties>
     </profile>
     <profile>
+      <!-- Every tier. Two classes at a time, because the tests of the scale shard measure. -->
       <id>long</id>
       <properties>
-        <test.excludedGroups/>
+        <test.groups>none() | any()</test.groups>
+        <it.forks>2</it.forks>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is selected by name runs, whatever its tier. -->
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.groups>none() | any()</test.groups>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.groups>none() | any()</test.groups>
       </properties>
     </profile>
   </profiles>

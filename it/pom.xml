@@ -60,5 +60,28 @@
       <artifactId>log4j-slf4j2-impl</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- SharedFixturesIT runs these. -->
+          <excludes>
+            <exclude>**/FencedTopicIT.java</exclude>
+            <exclude>**/EpochStartIT.java</exclude>
+            <exclude>**/ConsumerFetchIT.java</exclude>
+            <exclude>**/AnyDataIT.java</exclude>
+            <exclude>**/ShareGroupsIT.java</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

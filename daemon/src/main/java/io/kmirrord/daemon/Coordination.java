@@ -88,6 +88,7 @@ final class Coordination implements AutoCloseable {
                         heartbeats,
                         writer,
                         new HeartbeatWriter.Self(hello.nodeId(), host(), Version.BUILD.text(), addresses),
+                        config.runtime().heartbeatInterval(),
                         System::currentTimeMillis)
                 .start();
         admin = Admin.create(config.destination().client());

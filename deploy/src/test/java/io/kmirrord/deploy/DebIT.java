@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("packages")
 final class DebIT {
     private static final Map<String, List<String>> CONTENTS = new HashMap<>();
 
@@ -48,6 +49,7 @@ final class DebIT {
     }
 
     @Test
+    @Tag("push")
     void theControlFilesSayWhatTheyAre() throws IOException, InterruptedException {
         assertThat(info("kmirrord"))
                 .contains("Package: kmirrord\n", "Architecture: all\n", "java17-runtime-headless")
@@ -61,6 +63,7 @@ final class DebIT {
     }
 
     @Test
+    @Tag("push")
     void filesLieWhereSystemdAndOperatorsLookForThem() {
         assertThat(contents("kmirrord"))
                 .contains(
@@ -85,6 +88,7 @@ final class DebIT {
 
     /** Both can be installed on one host, together or not. */
     @Test
+    @Tag("push")
     void noFileIsInBoth() {
         List<String> shared = contents("kmirrord").stream()
                 .filter(contents("kmirrord-bridge")::contains)
@@ -94,6 +98,7 @@ final class DebIT {
     }
 
     @Test
+    @Tag("push")
     void whatAnOperatorEditsSurvivesAnUpgrade() throws IOException, InterruptedException {
         Tool.output("dpkg-deb", "-e", Packages.deb("kmirrord").toString(), folder.toString());
         assertThat(folder.resolve("conffiles")).hasContent("""
@@ -104,6 +109,7 @@ final class DebIT {
     }
 
     @Test
+    @Tag("push")
     void manPagesAreCompressed() {
         assertThat(contents("kmirrord"))
                 .filteredOn(line -> line.contains("/man1/mirrorctl"))
@@ -112,7 +118,6 @@ final class DebIT {
     }
 
     /** It looks into every jar, which takes a minute. */
-    @Tag("long")
     @Test
     void lintianFindsNoErrors() throws IOException, InterruptedException {
         Tool.assumeThere("lintian");
@@ -133,6 +138,7 @@ final class DebIT {
 
     /** Without the jar a node that is configured to load it does not start. */
     @Test
+    @Tag("push")
     void theBridgeIsNotRemovedWhileANodeNeedsIt() throws IOException, InterruptedException {
         Path root = Packages.unpackDeb("kmirrord-bridge", Files.createDirectory(folder.resolve("root")));
         Path control = folder.resolve("control");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Two clusters that have never heard of kmirrord, and an operator who does nothing but what the guides say: he installs the packages,
  * mirrors a topic, does a drill, loses the source, returns to it, and moves once more without a loss.
  */
+@Tag("packages")
 final class GuidesIT {
     private static final String TOPIC = "orders";
     private static final TopicPartition FIRST = new TopicPartition(TOPIC, 0);
@@ -23,7 +24,6 @@ final class GuidesIT {
     Path folder;
 
     @Test
-    @Tag("long")
     @Timeout(1800)
     void theyLeadFromThePackagesToAFailoverAndBack() throws Exception {
         Host.assumePossible(folder);

@@ -17,10 +17,12 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bill of materials in each package names what the package holds. */
+@Tag("push")
 final class SbomIT {
     private static final Pattern CLASSIFIER = Pattern.compile("classifier=([^&]+)");
 

@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** systemd itself judges what we give it. */
+@Tag("push")
 final class SystemdIT {
     private static final Path UNITS = Path.of("systemd").toAbsolutePath();
     /** In tenths, 0 to 100: what systemd calls OK. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Packages are installed, upgraded and removed by the guides, on a host whose topic follows its source all the time. */
+@Tag("packages")
 final class UpgradeIT {
     private static final String TOPIC = "orders";
     private static final String BRIDGE = "/usr/share/kmirrord/bridge";
@@ -29,7 +30,6 @@ final class UpgradeIT {
     Path folder;
 
     @Test
-    @Tag("long")
     @Timeout(1800)
     void noRecordIsLostWhilePackagesComeAndGo() throws Exception {
         Host.assumePossible(folder);

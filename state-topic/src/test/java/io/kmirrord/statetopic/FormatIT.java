@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Records of the release before, of the one after, and of nobody. */
+@Tag("push")
 final class FormatIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

@@ -28,6 +28,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The topic is deleted, replaced, rolled back: whoever acts on it stops (hazards.md#state-topic-rollback,
  * hazards.md#lost-state-topic).
  */
+@Tag("push")
 final class LossIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

@@ -15,11 +15,13 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which topics are created, accepted and refused. */
+@Tag("push")
 final class OpeningIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

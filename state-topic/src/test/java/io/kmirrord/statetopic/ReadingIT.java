@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The view: whole after a read to the end, whatever happens to the topic. */
-@Tag("long")
+@Tag("push")
 final class ReadingIT {
     private static final int BARRIERS = 25;
     private static final int NODES = 50;
@@ -130,6 +130,7 @@ final class ReadingIT {
     }
 
     @Test
+    @Tag("invariant")
     void forcedCompactionChangesNothing() {
         StateTopicConfig config = SHARED.config("compacted");
         SHARED.create(

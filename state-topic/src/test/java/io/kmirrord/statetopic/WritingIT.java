@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Writers: order, tools, refusals. */
+@Tag("push")
 final class WritingIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

@@ -41,11 +41,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs against real brokers, without daemons; in one test a listener plays them. */
+@Tag("push")
 final class VerbsIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

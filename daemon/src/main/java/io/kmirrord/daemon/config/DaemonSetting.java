@@ -121,6 +121,14 @@ public final class DaemonSetting {
 
     static final Setting<Long> DISCOVERY_INTERVAL = TABLE.number(
             "discovery.interval.ms", 30_000, 100, 86_400_000, "between two checks for new topics at the source");
+    /** At most the default: other daemons and mirrorctl report a daemon as dead after 15 s without a heartbeat. */
+    static final Setting<Long> HEARTBEAT_INTERVAL = TABLE.number(
+            "heartbeat.interval.ms",
+            5_000,
+            500,
+            5_000,
+            "interval between heartbeats; after a daemon starts, `mirrorctl start` waits for two of them");
+
     static final Setting<Endpoint> HTTP_LISTEN = TABLE.text(
             "http.listen", "127.0.0.1:9464", Endpoint::parse, "metrics and health, see [metrics.md](metrics.md)");
     static final Setting<Integer> PARTITION_SERIES_MAX = TABLE.integer(

@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param networkThreads event loops towards the source
  * @param summaryInterval between summary lines in the log
  * @param discoveryInterval between two checks for new topics at the source
+ * @param heartbeatInterval between two heartbeats
  * @param httpListen where metrics and health are served
  * @param partitionSeriesMax partitions with metric series of their own
  */
@@ -22,6 +23,7 @@ public record RuntimeConfig(
         Backoff backoff,
         Duration summaryInterval,
         Duration discoveryInterval,
+        Duration heartbeatInterval,
         Endpoint httpListen,
         int partitionSeriesMax) {
 
@@ -38,6 +40,7 @@ public record RuntimeConfig(
                 new Backoff(Duration.ofMillis(min), Duration.ofMillis(max)),
                 Duration.ofMillis(settings.get(DaemonSetting.SUMMARY_INTERVAL)),
                 Duration.ofMillis(settings.get(DaemonSetting.DISCOVERY_INTERVAL)),
+                Duration.ofMillis(settings.get(DaemonSetting.HEARTBEAT_INTERVAL)),
                 settings.get(DaemonSetting.HTTP_LISTEN),
                 settings.get(DaemonSetting.PARTITION_SERIES_MAX));
     }

@@ -142,6 +142,7 @@ final class ConfigTest {
                             new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10)),
                             Duration.ofSeconds(10),
                             Duration.ofSeconds(30),
+                            Duration.ofSeconds(5),
                             new Endpoint("127.0.0.1", 9464),
                             1_000));
         }
@@ -156,6 +157,7 @@ final class ConfigTest {
                     "summary.interval.ms", "1000",
                     "http.listen", "127.0.0.1:9999",
                     "metrics.partition.series.max", "7",
+                    "heartbeat.interval.ms", "800",
                     "discovery.interval.ms", "700");
             assertThat(config.runtime())
                     .isEqualTo(new RuntimeConfig(
@@ -164,6 +166,7 @@ final class ConfigTest {
                             new Backoff(Duration.ofMillis(50), Duration.ofMillis(500)),
                             Duration.ofSeconds(1),
                             Duration.ofMillis(700),
+                            Duration.ofMillis(800),
                             new Endpoint("127.0.0.1", 9999),
                             7));
         }

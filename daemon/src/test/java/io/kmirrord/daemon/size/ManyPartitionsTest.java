@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Copies 50,000 partitions with the memory that packages give a daemon, and prints what they cost while they are idle. They wake at once,
  * with more data than fits into that memory. {@code -Dsize.topics=} changes their number.
  */
-@Tag("long")
+@Tag("scale")
 final class ManyPartitionsTest {
     private static final int TOPICS = Integer.getInteger("size.topics", 5_000);
     private static final int EACH = 10;

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The table of the guide, between two clusters with authorizers. Each test has resources of its own prefix. */
-@Tag("long")
+@Tag("sync")
 class AclSyncIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String ANONYMOUS = "User:ANONYMOUS";

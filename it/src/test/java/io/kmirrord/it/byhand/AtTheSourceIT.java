@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests copies whose topic at the source is deleted, and topics that more than one mirror includes. */
-@Tag("long")
+@Tag("sources")
 class AtTheSourceIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int RACES = 20;
@@ -49,9 +49,9 @@ class AtTheSourceIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source = CLUSTERS.start("source", Sites.oneBroker());
         keeps = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(1), List.of(), Map.of());
+                CLUSTERS, Sites.oneBroker(), KafkaCluster.builder().brokers(1), List.of(), Map.of());
+        KafkaCluster source = keeps.source();
         stops = MirrorFixture.between(CLUSTERS, "second", source, keeps.site(), Map.of("on.source.delete", "stop"));
         there = CLUSTERS.manage(new Places(source));
     }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * The table of the guide: what is done by hand at the destination, and what becomes of it (hazards.md#manual-changes).
  */
-@Tag("long")
+@Tag("sources")
 class ByHandIT {
     private static final Duration SOON = Duration.ofSeconds(90);
 
@@ -54,14 +54,13 @@ class ByHandIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source = CLUSTERS.start("source", Sites.oneBroker());
         fixture = MirrorFixture.start(
                 CLUSTERS,
-                "destination",
-                source,
+                Sites.oneBroker(),
                 KafkaCluster.builder().brokers(3),
                 List.of(),
                 Map.of("groups.sync.interval.ms", "300", "configs.sync.interval.ms", "300"));
+        KafkaCluster source = fixture.source();
         there = CLUSTERS.manage(new Places(source));
         here = CLUSTERS.manage(new Places(fixture.destination()));
         admin = here.admin();

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The table of the guide, between an older source and a destination of one broker: what becomes of a topic's configs. */
+@Tag("push")
 class TopicConfigsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String HOUR = "3600000";
@@ -42,12 +43,9 @@ class TopicConfigsIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source = CLUSTERS.start(
-                "source", Sites.oneBroker(Versions.OLD_SOURCES.get(0)).property("message.max.bytes", "2000000"));
         fixture = MirrorFixture.start(
                 CLUSTERS,
-                "destination",
-                source,
+                Sites.oneBroker(Versions.OLD_SOURCES.get(0)).property("message.max.bytes", "2000000"),
                 KafkaCluster.builder().brokers(1),
                 List.of(),
                 Map.of(
@@ -59,6 +57,7 @@ class TopicConfigsIT {
                         "flush.ms",
                         "topic.config.segment.ms",
                         HOUR));
+        KafkaCluster source = fixture.source();
         there = CLUSTERS.manage(new TopicSettings(source));
         here = CLUSTERS.manage(new TopicSettings(fixture.destination()));
     }
@@ -142,7 +141,6 @@ class TopicConfigsIT {
     }
 
     @Test
-    @Tag("long")
     @DisplayName(
             "Source data loss: what lets the copy keep less waits, is reported, and is not applied once it is taken back")
     void aShorterRetentionWaits() {
@@ -174,7 +172,6 @@ class TopicConfigsIT {
     }
 
     @Test
-    @Tag("long")
     void whatCannotBeTakenOverIsToldAndTheRestGoesOnWithoutWritesInTheSteadyState() {
         mirrored("odd", Map.of("unclean.leader.election.enable", "true"));
         mirrored("pacer", Map.of());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** All partitions of a large mirror start and stop at once, on a machine that has more to do than it can: nobody is dead. */
-@Tag("long")
+@Tag("scale")
 class HeartbeatsUnderLoadIT {
     private static final Duration SOON = Duration.ofMinutes(10);
     private static final int TOPICS = 300;

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Topics that come, grow and are configured at the source while the daemons are killed. */
-@Tag("long")
+@Tag("scale")
 class ManyTopicsIT {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String HOUR_MS = "3600000";

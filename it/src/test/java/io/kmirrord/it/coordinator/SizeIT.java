@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * daemon, records in the state topic, and how long writes to another topic of the same broker waited. {@code -Dsize.partitions=} sets
  * their number, {@code -Dsize.topics=} spreads them over topics. 10,000 need {@code sysctl vm.max_map_count=200000}.
  */
-@Tag("long")
+@Tag("scale")
 class SizeIT {
     private static final int PARTITIONS = Integer.getInteger("size.partitions", 1_000);
     private static final int TOPICS = Integer.getInteger("size.topics", PARTITIONS / 10);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The daemon beside the leader dies between every two effects of every state, once per topic: the end is the same as without
  * the crash. A life of {@link Life} for each test; its topics go through it together, so that daemons die beside each other too.
  */
+@Tag("crash")
 class CrashPointsIT {
     private static final int COPIED = 100;
     private static final int LOCAL = 30;
@@ -104,7 +105,7 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("invariant")
     void aHandfulOfStops() throws Exception {
         List<String> points = List.of(
                 CrashPlan.before("STOPPING/REMOVING_FETCHER PersistState"),
@@ -116,7 +117,7 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("invariant")
     void aHandfulOfCuts() throws Exception {
         List<String> points = List.of(
                 CrashPlan.after("PREPARING/Salvaging Salvage"),
@@ -127,7 +128,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void stopped() throws Exception {
         live(Life.STOPPED, CrashPointsIT::stop);
     }
@@ -150,7 +150,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void startedForTheFirstTime() throws Exception {
         live(Life.FIRST_START, (name, points) -> {
             Map<String, String> topics = topics(name, points);
@@ -170,7 +169,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void startedOverLocalWrites() throws Exception {
         live(Life.LOCAL_WRITES, CrashPointsIT::startOverLocalWrites);
     }
@@ -180,7 +178,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void overwritten() throws Exception {
         live(Life.OVERWRITTEN, (name, points) -> {
             Map<String, String> topics = topics(name, points);
@@ -203,7 +200,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void startedWhileTheSourceElects() throws Exception {
         // One after the other: their daemons are kept dead for a while.
         for (String only : Life.LOW_EPOCH.points()) {
@@ -243,7 +239,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void theSourceElectsDuringAPause() throws Exception {
         live(
                 Life.SOURCE_EPOCHS,
@@ -252,7 +247,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void theSourceComesNear() throws Exception {
         live(
                 Life.HEADROOM,
@@ -261,7 +255,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void theSourceForgets() throws Exception {
         live(
                 Life.GAP,
@@ -290,7 +283,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void pausedAndResumed() throws Exception {
         live(Life.PAUSED, (name, points) -> {
             Map<String, String> topics = mirrored(name, points);
@@ -305,7 +297,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void theLeaderMoves() throws Exception {
         live(Life.MOVED, (name, points) -> {
             Map<String, String> topics = mirrored(name, points);
@@ -318,7 +309,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void failedAndTriedAgain() throws Exception {
         live(Life.FAILED, (name, points) -> {
             Map<String, String> topics = assigned(name, points, List.of(2), Map.of());
@@ -336,7 +326,6 @@ class CrashPointsIT {
     }
 
     @Test
-    @Tag("long")
     void theSourceElectsALeaderThatLacksRecords() throws Exception {
         live(Life.UNCLEAN, (name, points) -> {
             Map<String, String> topics = assigned(

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A stop that is requested while a partition is held in the middle of something: its daemon died there and is not back, and the
  * source dies too. The daemon that comes back stops the partition, with what it has.
  */
-@Tag("long")
+@Tag("crash")
 class HeldStopsIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final int COPIED = 100;

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small run of the benchmark, which says nothing of speeds. */
+@Tag("scale")
 final class BenchIT {
     @TempDir
     Path dir;
 
     @Test
-    @Tag("long")
     void everyCopierIsMeasured() throws Exception {
         var file = dir.resolve("bench.json");
         var bench = Console.run("bench", "--only=1 partition, 0 ms", "--rounds=1", "--megabytes=20", "--json=" + file);

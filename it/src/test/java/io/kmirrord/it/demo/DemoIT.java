@@ -13,15 +13,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The whole workload from one broker to three, as a stranger runs it first. */
+@Tag("tools")
 final class DemoIT {
     @Test
+    @Tag("push")
     void everyKindOfBatchArrivesEqualAndNothingIsLeftRunning() throws Exception {
         requireEqual();
     }
 
     /** TLS and logins in both clusters, and an authorizer that gives each user the rights of the security guide. */
     @Test
-    @Tag("long")
     void securedClustersDoSoToo() throws Exception {
         requireEqual("--secured");
     }

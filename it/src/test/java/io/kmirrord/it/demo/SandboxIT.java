@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A small sandbox that outlives the command that started it. */
+@Tag("tools")
 final class SandboxIT {
     @TempDir
     Path dir;
@@ -48,7 +49,6 @@ final class SandboxIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "--secured"})
-    @Tag("long")
     void itMirrorsUntilItIsStopped(String security) throws Exception {
         up(security);
         var status = Console.run("sandbox", "status", "--dir", sandbox(), "-o", "json");

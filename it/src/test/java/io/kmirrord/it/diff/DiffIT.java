@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code mirrorctl diff} finds what differs between two clusters, and says what it may not or cannot read. */
-@Tag("long")
+@Tag("sync")
 class DiffIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int RECORDS = 100;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A mirror from its start to its stop, and what becomes of it when the state topic is damaged under running daemons. */
+@Tag("push")
 class LifeIT {
     private static final Duration SOON = Operator.SOON;
     private static final String MIRROR = MirrorFixture.MIRROR;
@@ -53,11 +54,9 @@ class LifeIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
         fixture = MirrorFixture.start(
                 CLUSTERS,
-                "destination",
-                source,
+                KafkaCluster.builder().brokers(1),
                 KafkaCluster.builder().brokers(3).property("default.replication.factor", "3"),
                 List.of(),
                 Map.of());
@@ -185,7 +184,6 @@ class LifeIT {
      * the stop.
      */
     @Test
-    @Tag("long")
     void aRolledBackStateTopicIsNotActedOnAndNothingIsMirroredOver() throws Exception {
         operator.mirror("rolled-back", 1);
         OldState old = OldState.of(

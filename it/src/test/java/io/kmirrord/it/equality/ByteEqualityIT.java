@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The whole workload of one source of two brokers, copied into every supported version. */
+@Tag("versions")
 class ByteEqualityIT {
 
     private static final KafkaVersion NEWEST = Versions.DESTINATIONS.get(Versions.DESTINATIONS.size() - 1);
@@ -66,11 +67,11 @@ class ByteEqualityIT {
     }
 
     @Test
+    @Tag("invariant")
     void everyReplicaHoldsTheBytesOfTheSource() {
         mirrorAndCompare(NEWEST, true);
     }
 
-    @Tag("long")
     @ParameterizedTest(name = "{0}, dedicated controllers {1}")
     @MethodSource("theOthers")
     void everyReplicaHoldsTheBytesOfTheSourceInEveryForm(KafkaVersion version, boolean dedicated) {

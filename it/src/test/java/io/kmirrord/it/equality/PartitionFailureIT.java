@@ -23,10 +23,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A partition that cannot be mirrored fails alone, says why, and harms no other. */
+@Tag("invariant")
 class PartitionFailureIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

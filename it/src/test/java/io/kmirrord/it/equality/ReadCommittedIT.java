@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Applications that read with read_committed get the records that they would get at the source, from every replica. */
+@Tag("push")
 final class ReadCommittedIT {
     /** Of an entry of a transaction index: version, producer id, first, last and last stable offset. */
     private static final int ENTRY_BYTES = 34;
@@ -41,9 +42,13 @@ final class ReadCommittedIT {
 
     @BeforeAll
     static void start() {
-        source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
         fixture = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(2), List.of(), Map.of());
+                CLUSTERS,
+                KafkaCluster.builder().brokers(1),
+                KafkaCluster.builder().brokers(2),
+                List.of(),
+                Map.of());
+        source = fixture.source();
     }
 
     @Test
@@ -65,7 +70,6 @@ final class ReadCommittedIT {
     }
 
     /** Releases before this one, and followers of stock Kafka, write a last stable offset behind the next transaction. */
-    @Tag("long")
     @Test
     void anIndexWrittenByAnEarlierReleaseIsFoundAndRepaired() throws Exception {
         TopicPartition partition = mirrored("earlier");

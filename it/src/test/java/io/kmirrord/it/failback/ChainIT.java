@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clusters that mirror clusters: chains, fans, both ways at once. Three sites of one broker each. */
-@Tag("long")
+@Tag("failback")
 class ChainIT {
     private static final Duration SOON = Duration.ofSeconds(90);
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Failbacks of sites whose replicas were away, and led without having everything. */
-@Tag("long")
+@Tag("failback")
 class ElectionsBeforeFailbackIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int COMMON = 100;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The old source comes back: it becomes a destination, and later the source again. */
+@Tag("failback")
 class FailbackIT {
     private static final int PARTITIONS = 3;
     private static final int SPLIT_BRAIN = 70;
@@ -36,12 +37,12 @@ class FailbackIT {
     }
 
     @Test
+    @Tag("push")
     void aFullCycleWithWritesOnBothSides() throws Exception {
         cycles("orders", 1);
     }
 
     @Test
-    @Tag("long")
     void threeFullCyclesWithWritesOnBothSides() throws Exception {
         cycles("more-orders", 3);
     }
@@ -71,7 +72,6 @@ class FailbackIT {
     }
 
     @Test
-    @Tag("long")
     @DisplayName(
             "Full copy after a drill: a drill costs its tail: what was written here meanwhile, and what the source wrote")
     void aDrill() throws Exception {
@@ -91,7 +91,6 @@ class FailbackIT {
     @Test
     @DisplayName(
             "an offset that a group committed with an epoch of the source is good after failover, failback and restarts")
-    @Tag("long")
     void committedEpochsOfTheSourceStayGood() throws Exception {
         Records.create(pair.forth().source(), "read", 1, 3);
         TopicPartition partition = new TopicPartition("read", 0);
@@ -119,7 +118,6 @@ class FailbackIT {
     @Test
     @DisplayName(
             "Stale group offsets: after a cut no group is beyond it, and none skips what was written here after the next stop")
-    @Tag("long")
     void groupsAreClampedToTheCut() throws Exception {
         TopicPartition partition = new TopicPartition("grouped", 0);
         Records.create(pair.forth().source(), "grouped", 1, 3);

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Copies that begin later than the source: what they lack stays there, whichever way the topic is mirrored later. */
+@Tag("failback")
 final class LaterStartIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int OLD = 100;

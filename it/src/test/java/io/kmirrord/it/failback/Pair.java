@@ -56,11 +56,12 @@ final class Pair {
      * @param settings of both mirrors, beyond their source
      */
     static Pair start(Clusters clusters, Supplier<KafkaClusterBuilder> builder, Map<String, String> settings) {
-        Site a = clusters.manage(Site.start(clusters, "a", builder.get()));
-        Site b = clusters.manage(Site.start(clusters, "b", builder.get()));
-        return new Pair(
-                MirrorFixture.between(clusters, "a-to-b", a.cluster(), b, settings),
-                MirrorFixture.between(clusters, "and-back", b.cluster(), a, settings));
+        return clusters.both(
+                () -> clusters.manage(Site.start(clusters, "a", builder.get())),
+                () -> clusters.manage(Site.start(clusters, "b", builder.get())),
+                (a, b) -> new Pair(
+                        MirrorFixture.between(clusters, "a-to-b", a.cluster(), b, settings),
+                        MirrorFixture.between(clusters, "and-back", b.cluster(), a, settings)));
     }
 
     /** Site A is the source. */

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failbacks where cleaners or retention removed what both sites had in common. */
-@Tag("long")
+@Tag("failback")
 class RemovedBeforeFailbackIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String OVERWRITE = "--overwrite-local";

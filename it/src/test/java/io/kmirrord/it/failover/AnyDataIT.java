@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
+import io.kmirrord.it.fixture.Shared;
 import io.kmirrord.it.fixture.TopicChanges;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
@@ -19,10 +20,12 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A stop succeeds whatever the mirrored records and the settings of their topic are, and leaves nothing in the way of the next start. */
+@Tag("push")
 final class AnyDataIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String MIRROR = MirrorFixture.MIRROR;
@@ -35,9 +38,9 @@ final class AnyDataIT {
 
     @BeforeAll
     static void start() {
-        source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
-        fixture = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(1), List.of(), Map.of());
+        fixture = CLUSTERS.share(Shared.ONE_TO_ONE);
+        fixture.define(Map.of());
+        source = fixture.source();
     }
 
     /** Every source before Kafka 4.0 accepts such records; the destination would refuse them from a client. */

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A failover needs no daemon but those of its partitions' leaders; each node is a controller too. */
-@Tag("long")
+@Tag("failover")
 class DeadDaemonIT {
     private static final int PARTITIONS = 6;
     private static final Duration LONG = Duration.ofMinutes(2);
@@ -39,8 +39,7 @@ class DeadDaemonIT {
 
     @BeforeAll
     static void start() {
-        fixture = MirrorFixture.start(
-                CLUSTERS, "destination", Sites.source(CLUSTERS), Sites.destination(), List.of(), Map.of());
+        fixture = MirrorFixture.start(CLUSTERS, Sites.source(), Sites.destination(), List.of(), Map.of());
     }
 
     @AfterEach

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Failover with a source that is dead, under load, and whatever else may be wrong at that moment. */
+@Tag("failover")
 class FailoverIT {
     private static final String MIRROR = MirrorFixture.MIRROR;
     private static final int FEW = 4;
@@ -42,6 +43,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("invariant")
     void theSourceDiesUnderLoadAndApplicationsGoOn() throws Exception {
         try (MirroredLoad load = scene.load("orders", 24)) {
             long from = System.nanoTime();
@@ -55,7 +57,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("Dead daemon: a daemon is dead for good, and its broker leads after the stop")
     void aDaemonIsDeadForGood() throws Exception {
         TopicPartition first = new TopicPartition("orphan", 0);
@@ -76,7 +77,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("long")
     void aBrokerThatWasDownDuringTheStopLeadsAfterIt() throws Exception {
         TopicPartition first = new TopicPartition("absent", 0);
         try (MirroredLoad load = scene.load("absent", FEW)) {
@@ -92,7 +92,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("long")
     void theActiveControllerDiesDuringTheStop() throws Exception {
         try (MirroredLoad load = scene.load("headless", FEW)) {
             KafkaNode controller = scene.controller();
@@ -109,7 +108,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("long")
     void tooFewReplicasAreInSyncForAWhile() throws Exception {
         try (MirroredLoad load = scene.load("thin", FEW)) {
             load.killSource();
@@ -125,8 +123,8 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("Degraded destination: two of three brokers are dead, and a daemon died amid a transaction")
+    @Tag("invariant")
     void twoOfThreeBrokersAreDead() throws Exception {
         try (MirroredLoad load = scene.load("degraded", FEW)) {
             load.killSource();
@@ -143,7 +141,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("long")
     void whateverStateItIsIn() throws Exception {
         MirrorFixture fixture = scene.fixture();
         List<String> topics = List.of("was-paused", "was-failed", "was-empty", "was-begun");
@@ -180,7 +177,6 @@ class FailoverIT {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("leaders move, replicas are rebuilt from nothing and moved to another disk, every broker is killed")
     void whateverHappensAfterTheStop() throws Exception {
         try (MirroredLoad load = scene.load("after", FEW)) {

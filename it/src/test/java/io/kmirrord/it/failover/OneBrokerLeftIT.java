@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * One broker of four is left: some partitions of every topic have no leader, the state topic's and those of the transaction
  * coordinators among them.
  */
-@Tag("long")
+@Tag("failover")
 class OneBrokerLeftIT {
     private static final String MIRROR = MirrorFixture.MIRROR;
     private static final String STATE = "__mirror_state";

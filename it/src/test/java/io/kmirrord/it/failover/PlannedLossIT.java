@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The loss that {@code plan failover} tells, beside the records that were really lost with a source that died under load. */
-@Tag("long")
+@Tag("invariant")
 class PlannedLossIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -49,9 +49,13 @@ class PlannedLossIT {
 
     @Test
     void thePlanNamesWhatIsLostAsFarAsAnybodyHereKnows() throws Exception {
-        KafkaCluster source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
         MirrorFixture fixture = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(1), List.of(), Map.of());
+                CLUSTERS,
+                KafkaCluster.builder().brokers(1),
+                KafkaCluster.builder().brokers(1),
+                List.of(),
+                Map.of());
+        KafkaCluster source = fixture.source();
         KafkaCluster here = fixture.destination();
         Records.create(source, ORDERS.topic(), 1, 1);
         fixture.startTopics(List.of(ORDERS.topic()));

@@ -39,11 +39,9 @@ record Scene(MirrorFixture fixture, Applications applications, List<Application>
     private static final int SOURCE_PRODUCERS = 30;
 
     static Scene start(Clusters clusters) throws Exception {
-        KafkaCluster source = clusters.start("source", KafkaCluster.builder().brokers(1));
         MirrorFixture fixture = MirrorFixture.start(
                 clusters,
-                "destination",
-                source,
+                KafkaCluster.builder().brokers(1),
                 KafkaCluster.builder()
                         .brokers(3)
                         .dedicatedControllers(1)
@@ -53,6 +51,7 @@ record Scene(MirrorFixture fixture, Applications applications, List<Application>
                         .property("transaction.state.log.replication.factor", "3"),
                 List.of(),
                 Map.of());
+        KafkaCluster source = fixture.source();
         List<Application> producers = new ArrayList<>();
         for (int i = 0; i < SOURCE_PRODUCERS; i++) {
             String name = "source-" + i;

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A group whose source dies under load goes on at the destination: nothing is skipped, and little is read again. */
-@Tag("long")
+@Tag("sync")
 class GroupFailoverIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(100);
@@ -64,9 +64,9 @@ class GroupFailoverIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source = CLUSTERS.start("source", Sites.oneBroker());
         fixture = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(1), List.of(), SELDOM);
+                CLUSTERS, Sites.oneBroker(), KafkaCluster.builder().brokers(1), List.of(), SELDOM);
+        KafkaCluster source = fixture.source();
         there = CLUSTERS.manage(new Places(source));
         here = CLUSTERS.manage(new Places(fixture.destination()));
     }

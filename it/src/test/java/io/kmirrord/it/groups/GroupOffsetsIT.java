@@ -39,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Consumers find at the destination the place that they had at the source. */
+@Tag("sync")
 class GroupOffsetsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Map<String, String> OFTEN = Map.of("groups.sync.interval.ms", "300");
@@ -55,8 +56,7 @@ class GroupOffsetsIT {
 
     @BeforeAll
     static void start() {
-        fixture = MirrorFixture.start(
-                CLUSTERS, "destination", Sites.source(CLUSTERS), Sites.destination(), List.of(), OFTEN);
+        fixture = MirrorFixture.start(CLUSTERS, Sites.source(), Sites.destination(), List.of(), OFTEN);
         there = CLUSTERS.manage(new Places(fixture.source()));
         here = CLUSTERS.manage(new Places(fixture.destination()));
     }
@@ -84,6 +84,7 @@ class GroupOffsetsIT {
     }
 
     @Test
+    @Tag("invariant")
     void groupsAtEveryPlaceOfTheLogAreExact() {
         placesAreExact(fixture, there);
     }
@@ -94,7 +95,6 @@ class GroupOffsetsIT {
 
     @ParameterizedTest
     @MethodSource("oldSources")
-    @Tag("long")
     void groupsOfOldSourcesAreExactAndUnderLoadNeverBeyondTheCopy(KafkaVersion version) {
         KafkaCluster source =
                 CLUSTERS.start("source-" + version, KafkaCluster.builder().version(version));
@@ -109,7 +109,6 @@ class GroupOffsetsIT {
 
     @Test
     @DisplayName("more groups than Kafka's client asks an old source for in its time are all synced")
-    @Tag("long")
     void manyGroupsOfTheOldestSource() {
         KafkaVersion version = Versions.OLD_SOURCES.get(Versions.OLD_SOURCES.size() - 1);
         KafkaCluster source =
@@ -152,12 +151,12 @@ class GroupOffsetsIT {
     }
 
     @Test
-    @Tag("long")
     void underLoadAGroupIsNeverBeyondTheCopyAndGoesOnHereWithoutALoss() {
         neverBeyondTheCopy(fixture, there);
     }
 
     @Test
+    @Tag("invariant")
     void aCopyThatStandsStillHoldsItsGroupsAtItsEnd() {
         heldAtTheEndOfTheCopy(fixture, there);
     }
@@ -267,6 +266,7 @@ class GroupOffsetsIT {
     }
 
     @Test
+    @Tag("invariant")
     void aGroupThatIsBroughtIntoTheLogHasNoEpoch() {
         TopicPartition partition = first("brought");
         mirrored("brought");
@@ -358,7 +358,6 @@ class GroupOffsetsIT {
 
     @Test
     @DisplayName("Stale group offsets: a daemon that slept while its topics were stopped moves no group when it wakes")
-    @Tag("long")
     void aDaemonThatSleptMovesNoGroup() {
         TopicPartition partition = first("asleep");
         TopicPartition other = first("awake");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Brokers forget offsets some time after the last commit, here after a minute: those of a mirror last until its failover. */
-@Tag("long")
+@Tag("sync")
 class GroupRetentionIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Duration FORGOTTEN = Duration.ofMinutes(5);
@@ -32,11 +32,9 @@ class GroupRetentionIT {
 
     @Test
     void aGroupOfAnIdleTopicHasItsPlaceAfterAnOutageThatIsLongerThanOffsetsLast() {
-        KafkaCluster source = CLUSTERS.start("source", Sites.oneBroker());
         MirrorFixture fixture = MirrorFixture.start(
                 CLUSTERS,
-                "destination",
-                source,
+                Sites.oneBroker(),
                 KafkaCluster.builder()
                         .brokers(1)
                         .property("offsets.retention.minutes", "1")
@@ -47,6 +45,7 @@ class GroupRetentionIT {
                         "groups.sync.interval.ms", "300",
                         "groups.exclude", "forgotten",
                         "source.request.timeout.ms", "1000"));
+        KafkaCluster source = fixture.source();
         Places here = CLUSTERS.manage(new Places(fixture.destination()));
         Records.create(source, PARTITION.topic(), 1, 1);
         Records.write(source, PARTITION.topic(), 1, 10);

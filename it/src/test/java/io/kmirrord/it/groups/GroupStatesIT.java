@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every state that a group can have at the destination, in every state of a topic; and a group that is used on both sides. */
-@Tag("long")
+@Tag("sync")
 class GroupStatesIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int RECORDS = 1_000;
@@ -67,9 +67,9 @@ class GroupStatesIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source = CLUSTERS.start("source", Sites.oneBroker());
         fixture = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(1), List.of(), OFTEN);
+                CLUSTERS, Sites.oneBroker(), KafkaCluster.builder().brokers(1), List.of(), OFTEN);
+        KafkaCluster source = fixture.source();
         both = MirrorFixture.between(CLUSTERS, BOTH, source, fixture.site(), OFTEN);
         there = CLUSTERS.manage(new Places(source));
         here = CLUSTERS.manage(new Places(fixture.destination()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.ShareGroups;
+import io.kmirrord.it.fixture.Shared;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.cluster.KafkaCluster;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Share groups begin at the destination where they had come to at the source (KIP-932). */
-@Tag("long")
+@Tag("push")
 class ShareGroupsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int RECORDS = 1_000;
@@ -39,14 +40,9 @@ class ShareGroupsIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
-        fixture = MirrorFixture.start(
-                CLUSTERS,
-                "destination",
-                source,
-                KafkaCluster.builder().brokers(1),
-                List.of(),
-                Map.of("groups.sync.interval.ms", "300"));
+        fixture = CLUSTERS.share(Shared.ONE_TO_ONE);
+        fixture.define(Map.of("groups.sync.interval.ms", "300"));
+        KafkaCluster source = fixture.source();
         there = CLUSTERS.manage(new ShareGroups(source));
         here = CLUSTERS.manage(new ShareGroups(fixture.destination()));
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * producers, and with one that does not. Prints the medians over all rounds; fails only if records are missing or differ.
  * {@code -Dlimits.rounds=}, {@code -Dlimits.seconds=} of each phase, {@code -Dlimits.records=} of 1,000 bytes that each round copies.
  */
-@Tag("long")
+@Tag("scale")
 class OtherProducersIT {
     private static final int ROUNDS = Integer.getInteger("limits.rounds", 3);
     private static final int RECORDS = Integer.getInteger("limits.records", 1_000_000);
@@ -110,9 +110,9 @@ class OtherProducersIT {
 
     @Test
     void copiesYieldToProducersOfTheirBroker() throws Exception {
-        KafkaCluster source = CLUSTERS.start("source", LongLived.broker(512));
         MirrorFixture mirror =
-                MirrorFixture.start(CLUSTERS, "destination", source, LongLived.broker(512), List.of(), Map.of());
+                MirrorFixture.start(CLUSTERS, LongLived.broker(512), LongLived.broker(512), List.of(), Map.of());
+        KafkaCluster source = mirror.source();
         DaemonFile file = DaemonFile.of(mirror);
         try (SteadyProducer producer = new SteadyProducer(mirror.destination())) {
             for (int round = 0; round < ROUNDS; round++) {

@@ -61,7 +61,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * An application was given WRITE on the state topic by mistake, and controls the source too. It tries to take over the destination,
  * as a reviewer once did. Each step is refused, the log of the daemon or of the client says so, and an honest mirror goes on.
  */
-@Tag("long")
+@Tag("security")
 class AttackIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String STATE = "__mirror_state";

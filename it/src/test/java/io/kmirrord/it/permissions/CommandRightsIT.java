@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The rights of operators and viewers: one that is missing is named by {@code mirrorctl}, with its resource and the principal. */
-@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("security")
 class CommandRightsIT {
     private static final String TOPIC = "orders-1";
 

@@ -43,8 +43,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The rights of the security guide at the destination: with them and no others everything works, and one that is missing is named
  * with its resource and the principal.
  */
-@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("security")
 class DestinationRightsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String TOPIC = "orders-1";

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The rights of the guide's table are all that a mirror needs at its source: with them and no other everything is synced. */
-@Tag("long")
+@Tag("security")
 class ExactRightsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String PREFIX = "exact-";

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Each row of the guide's table of rights at the source: taken away it is named, the rest goes on, and given back it heals
  * without anybody's help.
  */
-@Tag("long")
+@Tag("security")
 class PermissionsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Path GUIDE =

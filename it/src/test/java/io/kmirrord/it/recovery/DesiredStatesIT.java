@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Desired states hold: across restarts of everything, moves of the state topic, and daemons that stay away. */
+@Tag("recovery")
 class DesiredStatesIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     /** By then a partition without an actor is reported. */
@@ -67,14 +68,13 @@ class DesiredStatesIT {
 
     @BeforeAll
     static void start() {
-        source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
         fixture = MirrorFixture.start(
                 CLUSTERS,
-                "destination",
-                source,
+                KafkaCluster.builder().brokers(1),
                 KafkaCluster.builder().brokers(3).property("default.replication.factor", "3"),
                 List.of(),
                 Map.of());
+        source = fixture.source();
         firstProducerIds = ProducerIds.ofBrokers(fixture.destination());
     }
 
@@ -92,7 +92,6 @@ class DesiredStatesIT {
     }
 
     @Test
-    @Tag("long")
     void pausedAndStoppedStayThroughAHundredMovesOfTheStateTopic() {
         moveTheStateTopic("long-paused", "long-stopped", MANY_STATE_MOVES);
     }
@@ -153,7 +152,6 @@ class DesiredStatesIT {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("Producer id collision: a broker that hangs may hold ids from before, and is named")
     void aBrokerThatHangsIsNotDrained() throws Exception {
         Map<Integer, Endpoint> addresses = new HashMap<>();
@@ -181,7 +179,6 @@ class DesiredStatesIT {
     }
 
     @Test
-    @Tag("long")
     void everythingKilledAndStartedColdDaemonsFirstGoesOn() {
         mirror("cold", 3);
         fixture.daemons().byNode().values().forEach(DaemonProcess::kill);
@@ -257,7 +254,6 @@ class DesiredStatesIT {
     }
 
     @Test
-    @Tag("long")
     void aBrokerWithoutItsBridgeLosesItsLeaderships() {
         mirror("bridgeless", 3);
         TopicPartition first = new TopicPartition("bridgeless", 0);
@@ -275,7 +271,6 @@ class DesiredStatesIT {
     }
 
     @Test
-    @Tag("long")
     void allDaemonsAreDownDuringARollingRestart() throws Exception {
         mirror("rolled", 3);
         fixture.daemons().byNode().values().forEach(DaemonProcess::stop);

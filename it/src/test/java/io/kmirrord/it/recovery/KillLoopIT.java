@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** SIGKILL of whatever comes up, again and again, under load: the desired state is reached in the end, and no byte differs. */
-@Tag("long")
+@Tag("recovery")
 class KillLoopIT {
     private static final Duration SETTLED = Duration.ofMinutes(3);
     private static final int RECORDS_PER_SECOND_AND_PARTITION = 8;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kills and moves in the middle of a copy, on one pair of clusters: a source of 2 brokers, a destination of 3. */
+@Tag("recovery")
 class RecoveryIT {
     private static final List<String> TOPICS =
             List.of("kill-destination-leader", "kill-daemon", "kill-source-leader", "move-leaders", "stop-daemon");
@@ -32,6 +33,7 @@ class RecoveryIT {
     }
 
     @Test
+    @Tag("push")
     void killedDestinationLeader() throws Exception {
         try (Copy copy = Copy.start(fixture, "kill-destination-leader", 3)) {
             KafkaNode leader = fixture.destinationLeader(copy.partition(0));
@@ -44,7 +46,6 @@ class RecoveryIT {
     }
 
     @Test
-    @Tag("long")
     void killedDaemon() throws Exception {
         try (Copy copy = Copy.start(fixture, "kill-daemon", 3)) {
             DaemonProcess daemon = fixture.actingDaemon(copy.partition(0));
@@ -68,7 +69,6 @@ class RecoveryIT {
     }
 
     @Test
-    @Tag("long")
     void killedSourceLeader() throws Exception {
         try (Copy copy = Copy.start(fixture, "kill-source-leader", 2)) {
             KafkaNode leader = fixture.sourceLeader(copy.partition(0));
@@ -82,7 +82,6 @@ class RecoveryIT {
     }
 
     @Test
-    @Tag("long")
     void twentyForcedLeaderChanges() throws Exception {
         Leaders leaders = new Leaders(fixture.destinationOffsets().admin());
         try (Copy copy = Copy.start(fixture, "move-leaders", 1)) {
@@ -95,6 +94,7 @@ class RecoveryIT {
     }
 
     @Test
+    @Tag("push")
     void aDaemonThatSleptThroughALeaderChangeAppendsNothing() throws Exception {
         Leaders leaders = new Leaders(fixture.destinationOffsets().admin());
         try (Copy copy = Copy.start(fixture, "stop-daemon", 1)) {

@@ -28,11 +28,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * An upgrade as the runbook has it: the bridges first, node by node, then the daemons. Needs a clone of the repository with the
  * release before, built by {@code ./mvnw package -DskipTests}.
  */
-@Tag("long")
 @EnabledIfSystemProperty(
         named = "kmirrord.former",
         matches = ".+",
         disabledReason = "-Dtest.jvm.args=-Dkmirrord.former=FOLDER names a built clone of the release before")
+@Tag("packages")
 final class UpgradeIT {
     private static final Duration IN_SYNC = Duration.ofMinutes(3);
     private static final List<String> STATE_TOPICS = List.of("__mirror_state", "__mirror_progress");

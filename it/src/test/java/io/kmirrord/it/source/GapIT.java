@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Records that the source removes before they are copied: recorded, reported, and followed as {@code on.gap} says. */
+@Tag("push")
 class GapIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String MIRROR = MirrorFixture.MIRROR;
@@ -52,14 +53,16 @@ class GapIT {
 
     @BeforeAll
     static void start() {
-        source = CLUSTERS.start(
-                "source",
+        fixture = MirrorFixture.start(
+                CLUSTERS,
                 KafkaCluster.builder()
                         .brokers(1)
                         .property("log.retention.check.interval.ms", "500")
-                        .property("log.initial.task.delay.ms", "500"));
-        fixture = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(2), List.of(), Map.of());
+                        .property("log.initial.task.delay.ms", "500"),
+                KafkaCluster.builder().brokers(2),
+                List.of(),
+                Map.of());
+        source = fixture.source();
         fixture.mirrors().define(STRICT, strict("fail"));
     }
 
@@ -176,7 +179,6 @@ class GapIT {
     }
 
     @Test
-    @Tag("long")
     void retentionThatPassesIdleAndBusyTopics() throws Exception {
         mirrorAndPause(MIRROR, "retention");
         mirrorAndPause(MIRROR, "expired");

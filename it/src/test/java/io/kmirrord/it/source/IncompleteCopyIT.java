@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A copy that holds other records than the source, after an outage of the mirror or of its own brokers, does not go unnoticed. */
-@Tag("long")
+@Tag("sources")
 class IncompleteCopyIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String STRICT = MirrorFixture.MIRROR;
@@ -55,11 +55,9 @@ class IncompleteCopyIT {
 
     @BeforeAll
     static void start() {
-        source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1).property("log.cleaner.backoff.ms", "300"));
         fixture = MirrorFixture.start(
                 CLUSTERS,
-                "destination",
-                source,
+                KafkaCluster.builder().brokers(1).property("log.cleaner.backoff.ms", "300"),
                 // The last release that deletes segments by an empty time index.
                 KafkaCluster.builder()
                         .version("4.3.1")
@@ -68,6 +66,7 @@ class IncompleteCopyIT {
                         .property("log.retention.check.interval.ms", "500"),
                 List.of(),
                 Map.of("groups.sync.interval.ms", "300"));
+        source = fixture.source();
     }
 
     @Test

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A topic that is deleted and created anew at a source that has no topic ids: name, epochs and offsets look as before. */
-@Tag("long")
+@Tag("sources")
 class RecreatedTopicIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int COPIED = 200;
@@ -41,10 +41,12 @@ class RecreatedTopicIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source = CLUSTERS.start(
-                "source", KafkaCluster.builder().version(Versions.OLD_SOURCES.get(Versions.OLD_SOURCES.size() - 1)));
         fixture = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(1), List.of(), Map.of());
+                CLUSTERS,
+                KafkaCluster.builder().version(Versions.OLD_SOURCES.get(Versions.OLD_SOURCES.size() - 1)),
+                KafkaCluster.builder().brokers(1),
+                List.of(),
+                Map.of());
     }
 
     private static void recreate(String topic, int records) {

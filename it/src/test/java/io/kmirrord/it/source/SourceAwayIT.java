@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests what operators and producers see between the death of a source and the failover. */
-@Tag("long")
+@Tag("sources")
 class SourceAwayIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String MIRROR = MirrorFixture.MIRROR;
@@ -55,9 +55,13 @@ class SourceAwayIT {
 
     @BeforeAll
     static void start() {
-        source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
         fixture = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(1), List.of(), Map.of());
+                CLUSTERS,
+                KafkaCluster.builder().brokers(1),
+                KafkaCluster.builder().brokers(1),
+                List.of(),
+                Map.of());
+        source = fixture.source();
     }
 
     @AfterEach

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The source elects leaders that lack records, to and fro, while it is mirrored: followed where the mirror is set to, else
  * nothing is touched.
  */
-@Tag("long")
+@Tag("sources")
 class SourceElectionsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int COMMON = 100;

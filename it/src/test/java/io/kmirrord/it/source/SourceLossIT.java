@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A source that is not what it was: another cluster at its address, its data gone, a topic made anew. */
+@Tag("sources")
 class SourceLossIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String MIRROR = MirrorFixture.MIRROR;
@@ -154,7 +155,6 @@ class SourceLossIT {
     }
 
     @Test
-    @Tag("long")
     void aSourceThatWasAwayIsReadAgainAndAStopNeedsItNot() {
         mirror(MIRROR, "away");
         mirror(MIRROR, "left");
@@ -173,7 +173,6 @@ class SourceLossIT {
 
     /** Also what had not begun to be copied yet. */
     @Test
-    @Tag("long")
     void aSourceThatIsAwayForTenMinutesIsReadAgainByItself() {
         Map<String, String> patient = new HashMap<>(throughTheLink());
         patient.put("replication.factor", "1");

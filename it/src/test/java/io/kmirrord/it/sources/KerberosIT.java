@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A source that asks for Kerberos tickets (GSSAPI), with and without TLS; clients have a keytab. */
+@Tag("security")
 class KerberosIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     /** Clients look up the names of brokers that advertise addresses. */
@@ -105,7 +106,6 @@ class KerberosIT {
     }
 
     @Test
-    @Tag("long")
     void aMirrorWithAKeytabCopiesByteForByteAndFailsOver() {
         MirrorFixture fixture = MirrorFixture.start(
                 CLUSTERS,

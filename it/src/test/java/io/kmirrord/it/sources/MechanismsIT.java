@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A mirror for each way to log in to a source, with and without TLS: it copies byte for byte and fails over. */
-@Tag("long")
+@Tag("security")
 class MechanismsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
 

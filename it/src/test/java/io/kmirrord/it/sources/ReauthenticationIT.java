@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A source that ends each session after five seconds unless its client logs in again (KIP-368), under load for five minutes. */
-@Tag("long")
+@Tag("security")
 class ReauthenticationIT {
     private static final Duration LOADED = Duration.ofMinutes(5);
     private static final Duration SOON = Duration.ofSeconds(90);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Four mirrors of one source, each with a profile of its own. The source stops accepting all of them, each for another reason, and
  * accepts them again later: each says why, none tries often, and all go on by themselves.
  */
-@Tag("long")
+@Tag("security")
 class RefusalsIT {
     private static final Duration SOON = Duration.ofMinutes(3);
     /** The longest wait between two logins. */

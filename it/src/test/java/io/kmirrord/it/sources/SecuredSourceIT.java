@@ -32,6 +32,7 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A source with TLS and SCRAM, by a profile, and one in plain text beside it, by its address. Then the source changes everything at
  * once: its password, the authority of its certificate, and the plain listener, which begins to speak TLS.
  */
+@Tag("push")
 class SecuredSourceIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String PLAIN = "plain";

@@ -20,10 +20,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Sources that ask for signed tokens (OAUTHBEARER): tokens out of a file, and tokens for client credentials. */
+@Tag("security")
 class TokensIT {
     private static final String ID = "mirror";
     private static final String SECRET = "s3cret of the client";

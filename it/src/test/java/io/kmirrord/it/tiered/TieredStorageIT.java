@@ -37,7 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A source whose records lie in remote storage is read like any other; a destination has none for mirror topics. */
-@Tag("long")
+@Tag("versions")
 class TieredStorageIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     /** The newest of which Kafka has published the storage of its tests. */
@@ -58,14 +58,13 @@ class TieredStorageIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source = CLUSTERS.start("source", tiered("source"));
         fixture = MirrorFixture.start(
                 CLUSTERS,
-                "destination",
-                source,
+                tiered("source"),
                 tiered("destination"),
                 List.of(),
                 Map.of("configs.sync.interval.ms", "300"));
+        KafkaCluster source = fixture.source();
         there = CLUSTERS.manage(new Places(source)).admin();
         here = CLUSTERS.manage(new TopicSettings(fixture.destination()));
     }

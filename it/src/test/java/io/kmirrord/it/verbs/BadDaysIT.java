@@ -24,8 +24,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Every command with a daemon down, with the source down, and with all daemons down: done, or refused with the reason. */
-@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("failover")
 class BadDaysIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String MIRROR = MirrorFixture.MIRROR;
@@ -58,9 +58,13 @@ class BadDaysIT {
 
     @BeforeAll
     static void start() {
-        source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
         fixture = MirrorFixture.start(
-                CLUSTERS, "destination", source, KafkaCluster.builder().brokers(2), List.of(), Map.of());
+                CLUSTERS,
+                KafkaCluster.builder().brokers(1),
+                KafkaCluster.builder().brokers(2),
+                List.of(),
+                Map.of());
+        source = fixture.source();
         Records.create(source, "orders", 4, 1);
         Records.write(source, "orders", 4, 100);
         fixture.startTopics(List.of("orders"));

@@ -30,10 +30,12 @@ import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Every verb, on a destination of one broker: for an empty topic, one of a single record, and one of many. */
+@Tag("failover")
 class OneBrokerIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final List<String> TOPICS = List.of("empty", "many", "single");

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * {@code mirrorctl verify} finds what was changed on the disks of brokers, names node and offsets, and finds nothing else, while
  * clients write. Prints what it costs beside the copy itself; {@code -Dverify.records=} sets of how many records, of 1,000 bytes.
  */
-@Tag("long")
+@Tag("sources")
 class VerifyIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -59,15 +59,13 @@ class VerifyIT {
 
     @BeforeAll
     static void start() {
-        KafkaCluster source =
-                CLUSTERS.start("source", KafkaCluster.builder().brokers(1).property(CLEANER, "300"));
         fixture = MirrorFixture.start(
                 CLUSTERS,
-                "destination",
-                source,
+                KafkaCluster.builder().brokers(1).property(CLEANER, "300"),
                 KafkaCluster.builder().brokers(3).property(CLEANER, "3600000"),
                 List.of(),
                 Map.of());
+        KafkaCluster source = fixture.source();
         Records.create(source, "orders", 1, 1);
         for (int batch = 0; batch < BATCHES; batch++) {
             Records.write(source, ORDERS, RECORDS, "batch " + batch);

@@ -46,8 +46,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A mirror that works, seen through a real Prometheus: every panel of the dashboards shows something, and no alert does. */
-@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("sources")
 final class DashboardsAndAlertsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final String TOPIC = "orders";

@@ -55,6 +55,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two brokers behind relays, which only the address map leads to. */
+@Tag("sources")
 final class BrokenLinksIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -173,7 +174,6 @@ final class BrokenLinksIT {
     }
 
     @Test
-    @Tag("long")
     void theWholeWorkloadArrivesThroughTheAddressMap() throws Exception {
         List<TopicReport> reports = Workload.write(
                 cluster().bootstrapServers(),

@@ -34,11 +34,13 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One broker of each version: what the client tells is what the broker has, byte for byte. */
+@Tag("versions")
 final class SourceVersionsIT {
 
     private static final KafkaVersion TOPIC_IDS = KafkaVersion.parse("2.8.0");

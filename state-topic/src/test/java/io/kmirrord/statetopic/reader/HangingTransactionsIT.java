@@ -12,10 +12,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the abort of a dead daemon's transaction while another daemon writes (hazards.md#aborted-state-write). */
+@Tag("push")
 final class HangingTransactionsIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

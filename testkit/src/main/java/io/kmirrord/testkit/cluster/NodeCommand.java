@@ -48,6 +48,10 @@ final class NodeCommand {
                     .ifPresent(agent ->
                             command.agent(agent.jar(), agent.arguments().apply(node)));
             cluster.javaHome().ifPresent(command::javaHome);
+            // Other versions and JDKs start too seldom to pay for an archive.
+            if (options.version().equals(Versions.DEFAULT) && cluster.javaHome().isEmpty()) {
+                command.archiveLibraries();
+            }
             return command.build(node.dir(), node.logFile());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot prepare the folder of node " + node.id() + ", " + node.dir(), e);

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The configuration of a node: small, quick and only on 127.0.0.1. Pure functions. */
+/**
+ * The configuration of a node: small, quick and only on 127.0.0.1. Only sizes and timers differ from Kafka's defaults, because a
+ * setting that changes behaviour hides the faults that operators meet. Pure functions.
+ */
 final class ServerProperties {
     private static final KafkaVersion SHARE_GROUPS = new KafkaVersion(4, 1, 0);
 
@@ -85,7 +88,6 @@ final class ServerProperties {
         var minIsr = Integer.toString(Math.min(2, brokers));
         var properties = new LinkedHashMap<String, String>();
         properties.put("log.dirs", node.logDirs().stream().map(Path::toString).collect(Collectors.joining(",")));
-        properties.put("auto.create.topics.enable", "false");
         properties.put("offsets.topic.num.partitions", "4");
         properties.put("offsets.topic.replication.factor", replicas);
         properties.put("transaction.state.log.num.partitions", "4");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.testkit.cluster;
 
+import io.kmirrord.testkit.process.CacheDir;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.LogTail;
 import io.kmirrord.testkit.process.ProcessSpec;

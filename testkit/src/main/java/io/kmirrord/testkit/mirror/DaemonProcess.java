@@ -58,6 +58,7 @@ public final class DaemonProcess implements AutoCloseable {
                         "-XX:-UsePerfData",
                         "-XX:MaxDirectMemorySize=384m"))
                 .heapMb(128)
+                .archiveLibraries()
                 .jvmOptions(more.isEmpty() ? List.of() : List.of(more.split(" ")))
                 .arguments(List.of(file.toString()))
                 .build(folder, folder.resolve(name + ".log"));

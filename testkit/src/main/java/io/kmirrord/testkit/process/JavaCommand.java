@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Builder of a {@link ProcessSpec} that runs a Java main class on the JDK of this JVM. Not thread-safe.
@@ -20,6 +21,9 @@ import java.util.stream.Collectors;
 public final class JavaCommand {
     /** Options that let a process use both compilers, as outside of tests; theirs use the first one alone. */
     public static final List<String> BOTH_COMPILERS = List.of("-XX:TieredStopAtLevel=4", "-XX:CICompilerCount=2");
+
+    /** System property that enables {@link #archiveLibraries}. Tests set it; the demo and the benchmarks start JVMs as operators do. */
+    public static final String CLASS_ARCHIVES = "testkit.class.archives";
 
     /** As in the launchers: Java 24 and later warn about native libraries and sun.misc.Unsafe unless both are allowed. */
     private static final List<String> ALLOW_NATIVE =
@@ -33,6 +37,7 @@ public final class JavaCommand {
     private final List<String> arguments = new ArrayList<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
     private Path javaHome = Path.of(System.getProperty("java.home"));
+    private boolean archived;
 
     public JavaCommand(String name, String mainClass, List<Path> classPath) {
         this.name = name;
@@ -93,13 +98,25 @@ public final class JavaCommand {
         return this;
     }
 
+    /** Loads the libraries from a {@link ClassArchive} if {@link #CLASS_ARCHIVES} is set; they then come first on the class path. */
+    public JavaCommand archiveLibraries() {
+        archived = Boolean.getBoolean(CLASS_ARCHIVES);
+        return this;
+    }
+
     public ProcessSpec build(Path directory, Path logFile) {
         var command = new ArrayList<String>();
-        command.add(javaHome.resolve("bin").resolve("java").toString());
+        Path java = javaHome.resolve("bin").resolve("java");
+        command.add(java.toString());
+        List<Path> libraries =
+                archived ? classPath.stream().filter(ClassArchive::isLibrary).toList() : List.of();
+        if (!libraries.isEmpty()) {
+            command.add(ClassArchive.option(java, mainClass, libraries));
+        }
         command.addAll(ALLOW_NATIVE);
         command.addAll(jvmOptions);
         command.add("-cp");
-        command.add(classPath.stream()
+        command.add(Stream.concat(libraries.stream(), classPath.stream().filter(entry -> !libraries.contains(entry)))
                 .map(entry -> entry.toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator)));
         command.add(mainClass);

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One controller and two brokers, storage formatted with an old metadata version. */
+@Tag("tools")
 final class DedicatedControllersIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @Tag("long")
     void metadataSurvivesTheKillOfAllNodes() throws Exception {
         var cluster = CLUSTERS.start(
                 "dedicated",

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three combined brokers of the newest line, two log dirs each. */
-@Tag("long")
+@Tag("tools")
 final class KafkaClusterIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each old line serves as a source: KRaft where it can, ZooKeeper below. */
-@Tag("long")
+@Tag("tools")
 final class OldSourcesIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

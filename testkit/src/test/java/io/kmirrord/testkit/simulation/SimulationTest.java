@@ -14,15 +14,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SimulationTest {
     private static final int HISTORIES = 10_000;
+    /** The histories of the first tier; every push plays the others. */
+    private static final int FIRST_HISTORIES = 1_000;
+
     private static final int LENGTH = 500;
 
     @Test
     void everyHistoryHoldsTheInvariantsAndReachesTheDesiredState() {
-        for (int seed = 0; seed < HISTORIES; seed++) {
+        requireInvariants(0, FIRST_HISTORIES);
+    }
+
+    @Test
+    @Tag("push")
+    void furtherHistoriesHoldTheInvariantsAndReachTheDesiredState() {
+        requireInvariants(FIRST_HISTORIES, HISTORIES);
+    }
+
+    private static void requireInvariants(int firstSeed, int endSeed) {
+        for (int seed = firstSeed; seed < endSeed; seed++) {
             List<SimEvent> history = SimEvent.history(seed, LENGTH);
             Violation violation = Shrinker.violation(history, SimOptions.REAL);
             if (violation != null) {

@@ -22,10 +22,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Load, audit and comparison through the protocol, on two clusters of one broker. */
+@Tag("tools")
 class ContinuousLoadIT {
     /** Of today, or the default retention takes the records. */
     private static final long WRITTEN_MS = System.currentTimeMillis();

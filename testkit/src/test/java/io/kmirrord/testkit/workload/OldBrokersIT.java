@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The whole workload on brokers that can only be sources. */
-@Tag("long")
+@Tag("tools")
 class OldBrokersIT {
 
     @RegisterExtension

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The whole workload on two brokers, and the same again on another cluster. */
-@Tag("long")
+@Tag("tools")
 class WorkloadIT {
 
     @RegisterExtension

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the heartbeat of this daemon every 5 s, and at once when the bridge of its node becomes linked or is lost. Confined to
+ * Writes the heartbeat of this daemon at an interval, and at once when the bridge of its node becomes linked or is lost. Confined to
  * its queue, but for {@link #start}; ends with the queue.
  *
  * <p>Heartbeats have a writer without transactions of their own: neither a coordinator that is down nor thousands of states
@@ -31,7 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class HeartbeatWriter {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatWriter.class);
 
+    /** The longest interval, on which the readers of heartbeats rely. */
     public static final Duration INTERVAL = Duration.ofSeconds(5);
+
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
     private final EventQueue queue;
@@ -40,6 +42,7 @@ public final class HeartbeatWriter {
     private final StateWriter writer;
     private final StateWriter ofStates;
     private final Self self;
+    private final Duration interval;
     private final LongSupplier nowMs;
     private long beat;
     private long lastMs;
@@ -56,6 +59,7 @@ public final class HeartbeatWriter {
      * @param writer for heartbeats alone
      * @param ofStates the transactional writer of this daemon, which learns from each write whether a later daemon of this node
      *     took over
+     * @param interval at most {@link #INTERVAL}
      * @param nowMs wall clock
      */
     public HeartbeatWriter(
@@ -65,6 +69,7 @@ public final class HeartbeatWriter {
             StateWriter writer,
             StateWriter ofStates,
             Self self,
+            Duration interval,
             LongSupplier nowMs) {
         this.queue = queue;
         this.bridge = bridge;
@@ -72,6 +77,7 @@ public final class HeartbeatWriter {
         this.writer = writer;
         this.ofStates = ofStates;
         this.self = self;
+        this.interval = interval;
         this.nowMs = nowMs;
         this.lastMs = Long.MIN_VALUE;
     }
@@ -127,7 +133,7 @@ public final class HeartbeatWriter {
         boolean now = isLinked(bridge.hello());
         long time = nowMs.getAsLong();
         // Also when the wall clock was set back.
-        boolean due = lastMs == Long.MIN_VALUE || time - lastMs >= INTERVAL.toMillis() || time < lastMs;
+        boolean due = lastMs == Long.MIN_VALUE || time - lastMs >= interval.toMillis() || time < lastMs;
         // One write at a time: a state topic that cannot be written must not gather a backlog of old heartbeats.
         if (!writing && (due || now != linked)) {
             write(now, time);

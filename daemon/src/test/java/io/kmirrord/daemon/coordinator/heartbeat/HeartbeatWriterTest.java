@@ -41,6 +41,7 @@ final class HeartbeatWriterTest {
                         topic,
                         ofStates,
                         new HeartbeatWriter.Self(3, "host", "1.0", AllowedAddresses.NONE),
+                        HeartbeatWriter.INTERVAL,
                         clock::get)
                 .start();
     }

@@ -13,10 +13,12 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Controllers that are no brokers follow the fences through a publisher of the bridge. */
+@Tag("bridge")
 final class DedicatedControllerIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

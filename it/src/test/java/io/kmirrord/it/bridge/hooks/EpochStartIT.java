@@ -7,7 +7,7 @@ import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Response.EpochEntry;
 import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Fences;
-import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.it.fixture.Shared;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
@@ -17,11 +17,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Leader epochs of this cluster in the logs of mirror topics. */
 @DisplayName("Empty leader epoch: an epoch-start entry of an ex-leader")
+@Tag("invariant")
 final class EpochStartIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -30,7 +32,7 @@ final class EpochStartIT {
 
     @BeforeAll
     static void start() {
-        cluster = BridgeCluster.start(CLUSTERS, "three", KafkaCluster.builder().brokers(3));
+        cluster = CLUSTERS.share(Shared.THREE_BRIDGES);
     }
 
     private static void assertEpochsOnAllReplicas(Mirrored topic, EpochEntry... entries) {

@@ -18,10 +18,12 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The fence has no gap in time or space, with producers at every broker all the while. */
+@Tag("bridge")
 final class FenceCoverageIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

@@ -8,7 +8,7 @@ import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Fences;
-import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.it.fixture.Shared;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import java.nio.file.Files;
@@ -29,10 +29,12 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the errors that clients of every kind get from a fenced topic, and that they stay usable elsewhere. */
+@Tag("invariant")
 final class FencedTopicIT {
     private static final int BLOCK = 1 << 20;
 
@@ -44,7 +46,7 @@ final class FencedTopicIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = BridgeCluster.start(CLUSTERS, "three", KafkaCluster.builder().brokers(3));
+        cluster = CLUSTERS.share(Shared.THREE_BRIDGES);
         bootstrap = cluster.kafka().bootstrapServers();
         cluster.admin()
                 .createTopics(List.of(new NewTopic("open", 1, (short) 3)))

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The option reaches Kafka's command-line tools as well, run beside a live broker as whatever user. */
-@Tag("long")
+@Tag("bridge")
 final class InertToolsIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

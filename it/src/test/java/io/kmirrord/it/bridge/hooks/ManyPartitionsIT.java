@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Thousands of partitions of one broker whose fences change at once. */
-@Tag("long")
+@Tag("scale")
 final class ManyPartitionsIT {
     private static final int NODE = 1;
     /** The controller logs one for each 50 partitions, whose replicas are noted together; far less than one for each partition. */

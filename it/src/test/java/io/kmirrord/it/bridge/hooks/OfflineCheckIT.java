@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent jar as a program, before an upgrade. */
 @DisplayName("Unsupported broker: java -jar storage-bridge.jar check LIBS_DIR")
+@Tag("push")
 final class OfflineCheckIT {
     @TempDir
     private Path libs;

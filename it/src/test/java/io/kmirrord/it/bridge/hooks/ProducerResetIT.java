@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Producer ids of the mirrored part after a stop, on every leader that comes. */
+@Tag("bridge")
 final class ProducerResetIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -32,7 +33,6 @@ final class ProducerResetIT {
         forget("4.4.0");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1"})
     @DisplayName("Mirrored producers are forgotten on the other broker lines, too")

@@ -38,6 +38,7 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Transactions and the fence under every version of the transaction protocol. Below version 2 a producer makes the
  * fenced partition part of its transaction before it sends there, so its marker comes although no record landed.
  */
+@Tag("bridge")
 final class TransactionVersionIT {
     private static final String FEATURE = "transaction.version";
     private static final int NODE = 1;

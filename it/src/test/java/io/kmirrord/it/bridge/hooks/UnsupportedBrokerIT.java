@@ -19,10 +19,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A broker whose members the bridge does not find: here the adapter of another line is forced on it. */
+@Tag("invariant")
 final class UnsupportedBrokerIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

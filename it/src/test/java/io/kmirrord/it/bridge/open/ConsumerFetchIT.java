@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.it.bridge.ops.Batches;
 import io.kmirrord.it.bridge.ops.MirrorTopic;
 import io.kmirrord.it.fixture.BridgeCluster;
-import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.it.fixture.Shared;
 import io.kmirrord.testkit.junit.Clusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,10 +27,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Consumers of a fenced log: its batches carry the source's epochs, its leader an epoch far above them. */
+@Tag("invariant")
 final class ConsumerFetchIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -39,8 +41,7 @@ final class ConsumerFetchIT {
 
     @BeforeAll
     static void start() {
-        bridges = BridgeCluster.start(
-                CLUSTERS, "three", KafkaCluster.builder().brokers(3).version("4.4.0"));
+        bridges = CLUSTERS.share(Shared.THREE_BRIDGES);
     }
 
     @Test

@@ -32,10 +32,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Real producers on a topic after its stop: their ids are those of the mirrored part. */
+@Tag("bridge")
 final class LiveProducersIT {
     /** Brokers take ids in blocks of so many (stock {@code ProducerIdsBlock}), each from its block's start on. */
     private static final int BLOCK = 1000;

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A log directory that breaks under an append. */
+@Tag("bridge")
 final class LogDirFailureIT {
     private static final int NODE = 1;
     private static final int BATCH_BYTES = 400_000;

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The metadata version is raised while topics are fenced, as the last step of an upgrade. */
+@Tag("versions")
 final class MetadataUpgradeIT {
     private static final String METADATA_VERSION = "metadata.version";
 
@@ -40,7 +41,6 @@ final class MetadataUpgradeIT {
     @Test
     @DisplayName(
             "Unsupported metadata version: fences stay in force through an upgrade of the metadata version and kill -9 of all nodes")
-    @Tag("long")
     void fencesSurviveAnUpgradeOfTheMetadataVersion() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS,

@@ -22,10 +22,12 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One broker of a fenced cluster was restarted without the agent: the hole that no plug-in can close, and its end. */
+@Tag("bridge")
 final class MissingAgentIT {
     private static final int SOURCE_EPOCH = 4;
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Other agents in the broker's JVM, and the newest JDK. */
+@Tag("versions")
 final class OtherAgentsIT {
     private static final int NODE = 1;
 
@@ -72,7 +73,6 @@ final class OtherAgentsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"before", "after"})
-    @Tag("long")
     void anotherAgentBeforeOrAfterTheBridgeChangesNothing(String order) throws Exception {
         String option = "-javaagent:" + otherAgent(CLUSTERS.dir().resolve("agent-" + order));
         KafkaClusterBuilder builder = KafkaCluster.builder().version("4.4.0");
@@ -88,7 +88,6 @@ final class OtherAgentsIT {
     }
 
     @Test
-    @Tag("long")
     void theBridgeRunsOnJdk25() throws Exception {
         Path jdk =
                 Jdks.find(25).orElseGet(() -> Assumptions.abort("No JDK 25 found: install one and set JAVA_HOME_25"));

@@ -25,10 +25,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** SIGTERM to a broker whose bridge is busy. */
+@Tag("bridge")
 final class ShutdownIT {
     /** What systemd and people wait without worry; a broker held by its bridge would need a SIGKILL. */
     private static final Duration BOUND = Duration.ofSeconds(20);

@@ -22,10 +22,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests which topics an allowed peer can use: no ordinary ones, and none that the broker's owner excludes. */
+@Tag("bridge")
 final class AllowedTopicsIT {
     private static final int NODE = 1;
     private static final int STOP_EPOCH = 1 << 20;

@@ -25,10 +25,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests which requests APPEND and BEGIN accept and refuse, at one broker that is its own controller. */
+@Tag("invariant")
 final class AppendIT {
     private static final int NODE = 1;
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Operations of the active controller from brokers that are not it, and from whoever is no broker. */
+@Tag("bridge")
 final class ControllerChannelIT {
     private static final int BLOCK = 1 << 20;
     private static final MirrorRef REF = new MirrorRef("dr", 1);
@@ -49,7 +50,6 @@ final class ControllerChannelIT {
     }
 
     /** EveryLineIT has all lines with plain listeners and combined nodes, ControllerIT plain ones and controllers apart. */
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "4.2.1, true, true",
@@ -187,7 +187,6 @@ final class ControllerChannelIT {
                 .get(30, TimeUnit.SECONDS);
     }
 
-    @Tag("long")
     @Test
     void aControllerWithoutTheAgentIsNamedAndWritesNothing() throws Exception {
         BridgeCluster bridges = BridgeCluster.start(

@@ -25,10 +25,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests what the active controller writes and refuses: dedicated controllers and two brokers. */
+@Tag("bridge")
 final class ControllerIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

@@ -23,10 +23,12 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Cuts, restarts and their barriers on three brokers, with replicas paused, dead and moving. */
+@Tag("push")
 final class CutIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

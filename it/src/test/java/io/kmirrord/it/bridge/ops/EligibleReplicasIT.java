@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Cuts while a replica is eligible as leader (KIP-966) without being in sync. */
-@Tag("long")
+@Tag("bridge")
 final class EligibleReplicasIT {
     private static final int LOCAL = 1 << 20;
 
@@ -92,7 +92,6 @@ final class EligibleReplicasIT {
     }
 
     @Test
-    @Tag("long")
     @DisplayName(
             "Replica that missed a cut: an eligible member that leads after the cut brings back what was cut, alike on all; cut again")
     void anEligibleMemberThatLeadsUndoesTheCutAlike() throws Exception {

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Thousands of leader epochs rise at once, while brokers heartbeat to the same controller and others produce. */
+@Tag("bridge")
 final class EpochStormIT {
     private static final int CONTROLLER = 101;
     private static final int BROKER = 1;
@@ -50,7 +51,6 @@ final class EpochStormIT {
     static final Clusters CLUSTERS = new Clusters();
 
     @Test
-    @Tag("long")
     @DisplayName("Metadata overload: 12,000 raised epochs cost no broker its session and no producer a record")
     void heartbeatsAndProducersGetThrough() throws Exception {
         BridgeCluster cluster = BridgeCluster.start(

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One life of a mirror topic through every operation, on every broker line, with a kill of all nodes at the end. */
+@Tag("versions")
 final class EveryLineIT {
     private static final int BLOCK = 1 << 20;
 
@@ -42,12 +43,12 @@ final class EveryLineIT {
 
     @ParameterizedTest
     @ValueSource(strings = "4.1.2")
+    @Tag("push")
     void everyOperationWorks(String version) throws Exception {
         live(version);
     }
 
     /** Every build has ByteEqualityIT and ProducerResetIT on these lines, and all other tests of operations on the newest. */
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"4.2.1", "4.3.1", "4.4.0"})
     void everyOperationWorksOnTheOtherLines(String version) throws Exception {
@@ -58,7 +59,8 @@ final class EveryLineIT {
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS,
                 "line-" + version,
-                KafkaCluster.builder().version(version).brokers(3));
+                // Without a class archive, so that the agent meets each class as it does in production.
+                KafkaCluster.builder().version(version).brokers(3).jvmOption("-Xshare:off"));
         try (bridges) {
             MirrorTopic topic = mirrored(bridges);
             cutAndRestart(topic);

@@ -33,6 +33,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * or a closed connection, and nothing else. What the socket's server does in detail is tested beside it.
  */
 @Timeout(240)
+@Tag("push")
 final class HostileSocketIT {
     private static final int NODE = 1;
     private static final int MAX_CONNECTIONS = 20;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cut that dies with its leader before anybody fetched what followed. */
+@Tag("bridge")
 final class LostCutIT {
     private static final int LOCAL = 1 << 20;
     private static final String PATIENCE_MS = "300000";
@@ -35,7 +36,6 @@ final class LostCutIT {
         healsItself(version);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1"})
     void aFormerLeaderWithHigherEpochsHealsItselfOnTheOtherLines(String version) throws Exception {

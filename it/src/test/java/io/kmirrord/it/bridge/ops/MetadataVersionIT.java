@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Brokers 4.4.0 on older metadata versions (hazards.md#unsupported-metadata-version), many partitions at once
  * (hazards.md#metadata-overload) and a full disk (hazards.md#full-disk).
  */
-@Tag("long")
+@Tag("versions")
 final class MetadataVersionIT {
     private static final int NODE = 1;
 

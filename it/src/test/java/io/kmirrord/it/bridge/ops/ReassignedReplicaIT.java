@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica that is taken off the assignment while it is down, and put back: its log is the one from before the cut. */
+@Tag("bridge")
 final class ReassignedReplicaIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -73,7 +74,6 @@ final class ReassignedReplicaIT {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1", "4.4.0"})
     @DisplayName("Returning replica: a replica reassigned away and back around a cut starts anew, whatever the epochs")
