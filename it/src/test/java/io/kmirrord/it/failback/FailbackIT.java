@@ -37,7 +37,7 @@ class FailbackIT {
     }
 
     @Test
-    @Tag("push")
+    @Tag("invariant")
     void aFullCycleWithWritesOnBothSides() throws Exception {
         cycles("orders", 1);
     }

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Every test class of every module runs in a tier. */
+final class TiersTest {
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final String FIRST_TIER = "invariant";
+    private static final String SUITE = "SharedFixturesIT";
+    private static final int INVARIANTS = 14;
+
+    private static final List<Source> SOURCES = new ArrayList<>();
+    private static final List<String> SHARDS = new ArrayList<>();
+
+    private record Source(String name, String text) {
+        List<String> classTags() {
+            return found("(?m)^@Tag\\(\"(.*)\"\\)", text);
+        }
+
+        List<String> methodTags() {
+            return found("(?m)^ +@Tag\\(\"(.*)\"\\)", text);
+        }
+
+        boolean hasTests() {
+            return !found("(?m)^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest)\\b", text).isEmpty();
+        }
+
+        boolean runsInFirstTier(String method) {
+            List<String> annotations = found("(?s)\n\n((?:(?!\n\n).)*)void " + method + "\\(", text);
+            return !annotations.isEmpty()
+                    && (classTags().contains(FIRST_TIER) || annotations.get(0).contains('"' + FIRST_TIER + '"'));
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    @BeforeAll
+    static void read() throws IOException {
+        SHARDS.addAll(found("(?m)^(\\w+) +\\d+ ", Files.readString(ROOT.resolve(".ci/shards"))));
+        List<Path> folders;
+        try (Stream<Path> walk = Files.walk(ROOT, 2)) {
+            folders = walk.map(module -> module.resolve("src/test/java")).filter(Files::isDirectory).toList();
+        }
+        for (Path folder : folders) {
+            try (Stream<Path> walk = Files.walk(folder)) {
+                for (Path file : walk.filter(Files::isRegularFile).toList()) {
+                    SOURCES.add(new Source(String.valueOf(file.getFileName()).replace(".java", ""), Files.readString(file)));
+                }
+            }
+        }
+    }
+
+    @Test
+    void everyClassWithTestsHasANameThatMavenRuns() {
+        assertThat(SOURCES)
+                .filteredOn(source -> source.hasTests() && !source.text().contains("\nabstract class "))
+                .isNotEmpty()
+                .allMatch(source -> source.name().endsWith("Test") || source.name().endsWith("IT"));
+    }
+
+    @Test
+    void everyIntegrationTestClassIsInExactlyOneShardOrInTheFirstTier() {
+        assertThat(SOURCES)
+                .filteredOn(source -> source.name().endsWith("IT") && !source.name().equals(SUITE))
+                .isNotEmpty()
+                .allMatch(source -> source.classTags().size() == 1, "has one tag on the class");
+    }
+
+    @Test
+    void everyTagSelectsATierAndEveryShardHasATest() {
+        assertThat(SOURCES.stream().flatMap(source -> source.classTags().stream()).filter(tag -> !tag.equals(FIRST_TIER)))
+                .hasSameElementsAs(SHARDS);
+        assertThat(SOURCES).allSatisfy(source -> assertThat(source.methodTags()).isSubsetOf(FIRST_TIER, "push"));
+    }
+
+    @Test
+    void theSuiteRunsExactlyTheClassesThatFailsafeExcludes() throws IOException {
+        List<String> excluded = found("<exclude>\\*\\*/(\\w+)\\.java", Files.readString(ROOT.resolve("it/pom.xml")));
+        assertThat(found("\"io\\.kmirrord\\.[\\w.]+\\.(\\w+)\"", source(SUITE).text()))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(excluded);
+    }
+
+    @Test
+    void everyInvariantOfTheGuideHasATestInTheFirstTier() throws IOException {
+        String guide = Files.readString(ROOT.resolve("docs/development/testing.md"));
+        assertThat(found("(?m)^\\| I\\d+ \\|.*\\| `(\\w+\\.\\w+)` \\|$", guide))
+                .hasSize(INVARIANTS)
+                .allMatch(test -> source(test.substring(0, test.indexOf('.'))).runsInFirstTier(test.substring(test.indexOf('.') + 1)));
+    }
+
+    private static Source source(String name) {
+        return SOURCES.stream()
+                .filter(source -> source.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no test class " + name));
+    }
+
+    private static List<String> found(String regex, String text) {
+        return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+    }
+}
