@@ -81,6 +81,7 @@
     <test.groups>none() | invariant</test.groups>
     <!-- Integration tests wait as much as they compute, so two cores run three classes, each in its own JVM. -->
     <it.forks>3</it.forks>
+    <testkit.class.archives>true</testkit.class.archives>
     <!-- Failsafe itself ignores -DskipTests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -315,10 +316,10 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${it.forks}</forkCount>
-            <!-- Classes that share a fixture are neighbours, and a failure can be repeated in the same order. -->
-            <runOrder>alphabetical</runOrder>
+            <!-- A fixed order, in which the short tests of the bridge come last and fill the idle JVMs. -->
+            <runOrder>reversealphabetical</runOrder>
             <systemPropertyVariables>
-              <testkit.class.archives>true</testkit.class.archives>
+              <testkit.class.archives>${testkit.class.archives}</testkit.class.archives>
             </systemPropertyVariables>
             <groups>${test.groups}</groups>
             <trimStackTrace>false</trimStackTrace>

@@ -33,7 +33,8 @@ final class TiersTest {
         }
 
         boolean hasTests() {
-            return !found("(?m)^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest)\\b", text).isEmpty();
+            return !found("(?m)^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest)\\b", text)
+                    .isEmpty();
         }
 
         boolean runsInFirstTier(String method) {
@@ -53,12 +54,15 @@ final class TiersTest {
         SHARDS.addAll(found("(?m)^(\\w+) +\\d+ ", Files.readString(ROOT.resolve(".ci/shards"))));
         List<Path> folders;
         try (Stream<Path> walk = Files.walk(ROOT, 2)) {
-            folders = walk.map(module -> module.resolve("src/test/java")).filter(Files::isDirectory).toList();
+            folders = walk.map(module -> module.resolve("src/test/java"))
+                    .filter(Files::isDirectory)
+                    .toList();
         }
         for (Path folder : folders) {
             try (Stream<Path> walk = Files.walk(folder)) {
                 for (Path file : walk.filter(Files::isRegularFile).toList()) {
-                    SOURCES.add(new Source(String.valueOf(file.getFileName()).replace(".java", ""), Files.readString(file)));
+                    SOURCES.add(new Source(
+                            String.valueOf(file.getFileName()).replace(".java", ""), Files.readString(file)));
                 }
             }
         }
@@ -69,20 +73,24 @@ final class TiersTest {
         assertThat(SOURCES)
                 .filteredOn(source -> source.hasTests() && !source.text().contains("\nabstract class "))
                 .isNotEmpty()
-                .allMatch(source -> source.name().endsWith("Test") || source.name().endsWith("IT"));
+                .allMatch(source ->
+                        source.name().endsWith("Test") || source.name().endsWith("IT"));
     }
 
     @Test
     void everyIntegrationTestClassIsInExactlyOneShardOrInTheFirstTier() {
         assertThat(SOURCES)
-                .filteredOn(source -> source.name().endsWith("IT") && !source.name().equals(SUITE))
+                .filteredOn(
+                        source -> source.name().endsWith("IT") && !source.name().equals(SUITE))
                 .isNotEmpty()
                 .allMatch(source -> source.classTags().size() == 1, "has one tag on the class");
     }
 
     @Test
     void everyTagSelectsATierAndEveryShardHasATest() {
-        assertThat(SOURCES.stream().flatMap(source -> source.classTags().stream()).filter(tag -> !tag.equals(FIRST_TIER)))
+        assertThat(SOURCES.stream()
+                        .flatMap(source -> source.classTags().stream())
+                        .filter(tag -> !tag.equals(FIRST_TIER)))
                 .hasSameElementsAs(SHARDS);
         assertThat(SOURCES).allSatisfy(source -> assertThat(source.methodTags()).isSubsetOf(FIRST_TIER, "push"));
     }
@@ -100,7 +108,8 @@ final class TiersTest {
         String guide = Files.readString(ROOT.resolve("docs/development/testing.md"));
         assertThat(found("(?m)^\\| I\\d+ \\|.*\\| `(\\w+\\.\\w+)` \\|$", guide))
                 .hasSize(INVARIANTS)
-                .allMatch(test -> source(test.substring(0, test.indexOf('.'))).runsInFirstTier(test.substring(test.indexOf('.') + 1)));
+                .allMatch(test -> source(test.substring(0, test.indexOf('.')))
+                        .runsInFirstTier(test.substring(test.indexOf('.') + 1)));
     }
 
     private static Source source(String name) {
@@ -111,6 +120,10 @@ final class TiersTest {
     }
 
     private static List<String> found(String regex, String text) {
-        return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 }

@@ -37,7 +37,7 @@ class FailbackIT {
     }
 
     @Test
-    @Tag("invariant")
+    @Tag("push")
     void aFullCycleWithWritesOnBothSides() throws Exception {
         cycles("orders", 1);
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Every verb, on a destination of one broker: for an empty topic, one of a single record, and one of many. */
-@Tag("failover")
+@Tag("invariant")
 class OneBrokerIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final List<String> TOPICS = List.of("empty", "many", "single");
