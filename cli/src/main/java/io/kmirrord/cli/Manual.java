@@ -78,9 +78,20 @@ public final class Manual {
                         String.join(" ", child.getCommandSpec().usageMessage().description())));
             });
         }
+        addExamples(lines, List.of(usage.footer()));
         lines.add(".SH SEE ALSO");
         lines.add("/usr/share/doc/kmirrord/mirrorctl.md, /usr/share/doc/kmirrord/runbooks");
         return String.join("\n", lines) + "\n";
+    }
+
+    private static void addExamples(List<String> lines, List<String> footer) {
+        int heading = footer.indexOf("Examples:");
+        if (heading >= 0) {
+            lines.add(".SH EXAMPLES");
+            lines.add(".nf");
+            footer.subList(heading + 1, footer.size()).forEach(line -> lines.add(escaped(line.strip())));
+            lines.add(".fi");
+        }
     }
 
     private static void add(List<String> lines, PositionalParamSpec parameter) {

@@ -66,8 +66,10 @@ public final class Mirrorctl {
         var program = new Program(context);
         var line = Verbs.addTo(new CommandLine(program));
         more.accept(line);
-        return line.addSubcommand(new CommandLine.HelpCommand())
-                .setOut(console.out())
+        line.addSubcommand(new CommandLine.HelpCommand());
+        CommandGroups.install(line);
+        Examples.install(line);
+        return line.setOut(console.out())
                 .setErr(console.err())
                 .setUsageHelpWidth(WIDTH)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -86,8 +88,9 @@ public final class Mirrorctl {
             if (!Verbs.talksToACluster(command)) {
                 throw new CommandLine.ParameterException(
                         command.commandLine(),
-                        given + " before " + command.name() + " is not accepted: see mirrorctl " + command.name()
-                                + " --help for what is accepted after it");
+                        String.join(", ", given) + " cannot be used before " + command.name()
+                                + ", which does not connect to a cluster; see `mirrorctl " + command.name()
+                                + " --help`");
             }
         }
         return new CommandLine.RunLast().execute(parsed);
@@ -111,7 +114,7 @@ public final class Mirrorctl {
             return refused.exitCode();
         }
         if (failure.getCause() instanceof AccessDeniedException denied) {
-            console.note("mirrorctl: no access to " + denied.getFile() + ": " + failure.getMessage());
+            console.note("mirrorctl: permission denied for " + denied.getFile() + ": " + failure.getMessage());
             return ExitCode.PERMISSION;
         }
         var trace = new StringWriter();

@@ -46,7 +46,7 @@ final class Usage {
             console.note("Did you mean: " + String.join(" or ", nearest) + "?");
         }
         document(arguments).ifPresent(format -> {
-            var help = command.getCommandSpec().qualifiedName() + " --help shows what is accepted";
+            var help = "run `" + command.getCommandSpec().qualifiedName() + " --help` for the accepted arguments";
             console.result(format, format.document(ErrorReport.of(ExitCode.USAGE, failure.getMessage(), help)));
         });
         return ExitCode.USAGE;

@@ -39,8 +39,8 @@ final class CliErrorTest {
     void theMessageHasNumberValuesAndRemedy() {
         var failure = CliError.BAD_DURATION.with("1 day");
         assertThat(failure.getMessage())
-                .startsWith("KM1005: duration '1 day'; accepted: ")
-                .endsWith("what to do: correct it");
+                .startsWith("KM1005: invalid duration '1 day'; accepted: ")
+                .endsWith("what to do: retry with a number and a unit, such as 30s or 5m");
         assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE);
     }
 

@@ -45,7 +45,7 @@ final class GuidesIT {
             west.commitEnds("shop", TOPIC);
             east.awaitPrinted(east.tool("consumer-groups") + "--list", "shop");
             String list = "mirrorctl --bootstrap-server kafka-1.east:9092 list";
-            Guide.Event outage = () -> east.awaitPrinted(list, "no answer from the source since");
+            Guide.Event outage = () -> east.awaitPrinted(list, "no response from the source since");
             west.host().ok("systemctl kill --signal=KILL kafka");
             operator.follow("runbooks/failover.md", Map.of("mirrorctl list", outage));
 

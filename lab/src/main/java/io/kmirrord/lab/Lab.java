@@ -18,7 +18,7 @@ public final class Lab {
 
     @Command(
             name = "sandbox",
-            description = "A source and a destination cluster left running, to try your own clients on.",
+            description = "Runs a local source and destination for your own clients.",
             mixinStandardHelpOptions = true,
             versionProvider = VersionProvider.class,
             synopsisSubcommandLabel = "COMMAND")

@@ -52,7 +52,7 @@ final class LabTest {
                 "sandbox up --topics a,__b | '__b' | a-z A-Z 0-9",
                 "sandbox up --topics ok,not/ok | 'not/ok' | a-z A-Z 0-9",
                 "sandbox upp | 'upp' | up",
-                "-o table sandbox status | [--output] before sandbox is not accepted | sandbox --help"
+                "-o table sandbox status | --output cannot be used before sandbox | sandbox --help"
             })
     void badInputNamesTheValueAndTheAcceptedOnes(String arguments, String value, String accepted) {
         assertThat(console.run(arguments.split(" ", -1))).isEqualTo(ExitCode.USAGE);
@@ -83,7 +83,7 @@ final class LabTest {
     void aFolderThatIsInUseIsRefused() throws Exception {
         Files.createFile(dir.resolve("something"));
         assertThat(console.run("demo", "--dir", dir.toString())).isEqualTo(ExitCode.REFUSED);
-        assertThat(console.err()).contains(dir.toString()).contains("empty folder");
+        assertThat(console.err()).contains(dir.toString()).contains("empty or new directory");
         assertThat(List.of(dir.toFile().list())).containsExactly("something");
     }
 

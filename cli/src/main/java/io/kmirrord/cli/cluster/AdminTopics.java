@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.cluster;
 
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.AnswerLimit;
 import io.kmirrord.statetopic.kafka.Topics;
@@ -8,23 +10,30 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** {@link TopicLookup} over Kafka's Admin client. */
 final class AdminTopics implements TopicLookup {
     private static final int REQUEST_TIMEOUT_MS = 10_000;
+
+    /** Short, because explain must also work while group coordinators are down. */
+    private static final int GROUP_TIMEOUT_MS = 5_000;
 
     private final Admin admin;
     private final Duration limit;
@@ -48,7 +57,7 @@ final class AdminTopics implements TopicLookup {
     public Map<String, DestinationTopic> describe(Collection<String> topics) {
         var found = new TreeMap<String, DestinationTopic>();
         var described = CommandWaits.await(
-                Topics.describeEach(admin, topics, new DescribeTopicsOptions()), limit, "a description of topics");
+                Topics.describeEach(admin, topics, new DescribeTopicsOptions()), limit, "describing topics");
         described.found().forEach((name, topic) -> found.put(name, facts(topic)));
         described.failed().forEach((name, problem) -> {
             if (!(problem instanceof AuthorizationException)) {
@@ -61,7 +70,7 @@ final class AdminTopics implements TopicLookup {
 
     @Override
     public Set<Integer> brokers() {
-        return CommandWaits.await(admin.describeCluster().nodes(), limit, "a list of brokers").stream()
+        return CommandWaits.await(admin.describeCluster().nodes(), limit, "listing brokers").stream()
                 .map(Node::id)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -69,6 +78,28 @@ final class AdminTopics implements TopicLookup {
     @Override
     public Map<TopicPartition, Long> openTransactions(Collection<TopicPartition> partitions) {
         return UnstablePartitions.find(admin, partitions);
+    }
+
+    @Override
+    public Optional<Set<TopicPartition>> committedPartitions(String group) {
+        ListConsumerGroupOffsetsOptions options = new ListConsumerGroupOffsetsOptions().timeoutMs(GROUP_TIMEOUT_MS);
+        try {
+            return Optional.of(
+                    admin
+                            .listConsumerGroupOffsets(group, options)
+                            .partitionsToOffsetAndMetadata()
+                            .get()
+                            .entrySet()
+                            .stream()
+                            .filter(entry -> entry.getValue() != null)
+                            .map(Map.Entry::getKey)
+                            .collect(Collectors.toSet()));
+        } catch (ExecutionException e) {
+            return e.getCause() instanceof GroupIdNotFoundException ? Optional.of(Set.of()) : Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CliException(ExitCode.INTERNAL, "interrupted while reading the offsets of group " + group, e);
+        }
     }
 
     private static DestinationTopic facts(TopicDescription topic) {

@@ -78,7 +78,9 @@ final class ClientErrors {
             case NOT_EMPTY, INVALID -> CliError.IMPORT_REFUSED;
         };
         return error == CliError.LOGIN_REFUSED
-                ? error.withRemedy("set security.protocol, and what belongs to it, in --command-config", text(failure))
+                ? error.withRemedy(
+                        "set security.protocol and the related SSL or SASL properties in --command-config",
+                        text(failure))
                 : error.with(text(failure));
     }
 

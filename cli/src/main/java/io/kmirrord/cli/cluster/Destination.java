@@ -3,6 +3,7 @@ package io.kmirrord.cli.cluster;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -26,6 +27,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -103,7 +105,7 @@ public final class Destination implements AutoCloseable {
         if (health.state() == Health.State.LOST) {
             throw CliError.STATE_TOPIC_LOST.with(health.text());
         }
-        return CommandWaits.await(topic.read(question), limit, "a read of the state topic");
+        return CommandWaits.await(topic.read(question), limit, "reading the state topic");
     }
 
     /** Writes, and returns once it is acknowledged. */
@@ -138,7 +140,7 @@ public final class Destination implements AutoCloseable {
         try {
             return CommandWaits.await(progress.lastHour(mirror), limit, "reading the progress topic");
         } catch (CliException e) {
-            warnings.add("offsets and lags are not known: " + e.getMessage());
+            warnings.add("offsets and replication lag are unknown: " + e.getMessage());
             return Map.of();
         }
     }
@@ -172,6 +174,11 @@ public final class Destination implements AutoCloseable {
         return partitions.isEmpty() ? Map.of() : topics.openTransactions(partitions);
     }
 
+    /** See {@link TopicLookup#committedPartitions}. */
+    public Optional<Set<TopicPartition>> committedPartitions(String group) {
+        return topics.committedPartitions(group);
+    }
+
     /** Returns the ids of the brokers that are up. */
     public Set<Integer> brokers() {
         return topics.brokers();
@@ -179,7 +186,7 @@ public final class Destination implements AutoCloseable {
 
     /** Returns the node whose daemon coordinates a mirror, {@link DestinationTopic#NO_LEADER} if none does. */
     public int coordinatorNode(String mirror) {
-        return CommandWaits.await(topic.leaders(), limit, "asking for leaders of the state topic")
+        return CommandWaits.await(topic.leaders(), limit, "looking up the leaders of the state topic")
                 .getOrDefault(StatePartitions.of(mirror), DestinationTopic.NO_LEADER);
     }
 
@@ -195,7 +202,7 @@ public final class Destination implements AutoCloseable {
      */
     public int importFrom(Reader in, boolean force) {
         try {
-            return CommandWaits.await(StateExport.importInto(topic, writer, in, force), limit, "importing");
+            return CommandWaits.await(StateExport.importInto(topic, writer, in, force), limit, "importing the state");
         } catch (StateTopicException e) {
             throw ClientErrors.of(e);
         }
@@ -213,12 +220,14 @@ public final class Destination implements AutoCloseable {
     public List<String> warnings() {
         var stats = topic.stats();
         var all = new ArrayList<>(stats.warnings());
-        stats.skipped().forEach(skipped -> all.add(skipped + ". See who may write to topic " + config.stateTopic()));
+        stats.skipped()
+                .forEach(skipped -> all.add(
+                        skipped + ". Check which principals have WRITE permission on topic " + config.stateTopic()));
         all.addAll(warnings);
         if (!hidden.isEmpty()) {
-            all.add("leaders are not known of " + hidden.size() + " topics, such as "
+            all.add("leaders are unknown for " + Plural.of(hidden.size(), "topic") + ", including "
                     + hidden.iterator().next() + ": " + Login.principal(config.clientProperties())
-                    + " needs DESCRIBE on them");
+                    + " needs DESCRIBE permission");
         }
         return all;
     }

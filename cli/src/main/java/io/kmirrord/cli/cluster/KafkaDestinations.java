@@ -57,7 +57,7 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
                 .join();
         if (!answered) {
             try {
-                ConnectionCheck.explain(config).forEach(problem -> notes.accept("no answer yet from " + problem));
+                ConnectionCheck.explain(config).forEach(problem -> notes.accept("no response yet from " + problem));
             } catch (StateTopicException e) {
                 CompletableFuture<Void> unused = opening.thenAccept(StateTopic::close);
                 throw ClientErrors.of(e);

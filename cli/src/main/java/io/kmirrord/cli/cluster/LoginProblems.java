@@ -23,18 +23,18 @@ final class LoginProblems {
         }
         if (refused instanceof IllegalSaslStateException) {
             return CliError.LOGIN_REFUSED.withRemedy(
-                    "correct security.protocol in --command-config: the listener seems to have no SASL", why);
+                    "correct security.protocol in --command-config: the listener does not appear to use SASL", why);
         }
         return CliError.LOGIN_REFUSED.with(why);
     }
 
     private static String remedyOfTls(String why) {
         if (why.contains("certification path") || why.contains("trustAnchors")) {
-            return "correct ssl.truststore.location in --command-config: it has to hold the authority that issued the brokers'"
+            return "correct ssl.truststore.location in --command-config: the truststore must contain the CA that issued the brokers'"
                     + " certificates";
         }
         if (why.contains("subject alternative") || why.contains("No name matching")) {
-            return "reach the brokers by a name that is in their certificates";
+            return "connect to the brokers with a host name that their certificates contain";
         }
         return "correct ssl.keystore.location and ssl.truststore.location in --command-config";
     }

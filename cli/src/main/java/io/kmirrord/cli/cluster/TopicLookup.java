@@ -3,6 +3,7 @@ package io.kmirrord.cli.cluster;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
@@ -29,6 +30,12 @@ public interface TopicLookup extends AutoCloseable {
      * not answer are left out. Blocks for some seconds at most.
      */
     Map<TopicPartition, Long> openTransactions(Collection<TopicPartition> partitions);
+
+    /**
+     * Returns the partitions for which a consumer group has committed offsets: none for a group that does not exist, and an empty
+     * optional if this principal may not describe the group or its coordinator does not respond. Blocks for a few seconds at most.
+     */
+    Optional<Set<TopicPartition>> committedPartitions(String group);
 
     @Override
     void close();

@@ -21,14 +21,14 @@ public record Heartbeats(Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer
     public String problem(int node) {
         var heartbeat = byNode.get(node);
         if (heartbeat == null) {
-            return "no daemon was ever heard of beside node " + node;
+            return "no heartbeat has been received from the daemon on node " + node;
         }
         if (!heartbeat.problem().isEmpty()) {
-            return "the daemon beside node " + node + " does nothing: " + heartbeat.problem();
+            return "the daemon on node " + node + " is inactive: " + heartbeat.problem();
         }
         var ageMs = ageMs(node, heartbeat);
         if (ageMs > FRESH_MS) {
-            return "the daemon beside node " + node + " was last heard of " + Durations.text(ageMs) + " ago";
+            return "the daemon on node " + node + " sent its last heartbeat " + Durations.text(ageMs) + " ago";
         }
         return heartbeat.bridgeLinked() ? "" : "the storage bridge of node " + node + " is not linked";
     }

@@ -75,7 +75,9 @@ public record MirrorSnapshot(
             var names = view.mirrors();
             return CliError.UNKNOWN_MIRROR.with(
                     mirror,
-                    names.isEmpty() ? "; there is none at all" : "; nearest: '" + Nearest.to(mirror, names) + "'");
+                    names.isEmpty()
+                            ? "; this cluster has no mirrors"
+                            : "; closest match: '" + Nearest.to(mirror, names) + "'");
         });
     }
 

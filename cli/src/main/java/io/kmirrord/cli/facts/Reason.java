@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Reason why a partition is not in its desired state, as far as it can be known from outside. Pure. */
 public final class Reason {
-    public static final String DELETED = "deleted at the destination";
+    public static final String DELETED = "deleted on the destination";
 
     private Reason() {}
 
     /** Returns why none of a topic's partitions can be served at the destination, empty if it is there. */
     public static String ofTopic(StateView.DesiredTopic desired, boolean hadStates, @Nullable DestinationTopic topic) {
         if (topic == null) {
-            return hadStates ? DELETED : "not created at the destination yet";
+            return hadStates ? DELETED : "not yet created on the destination";
         }
         return topic.isHidden()
                         || desired.topicId() == null
                         || desired.topicId().equals(topic.topicId())
                 ? ""
-                : DELETED + "; another topic has its name";
+                : DELETED + "; a different topic now has its name";
     }
 
     /**
@@ -50,7 +50,7 @@ public final class Reason {
         }
         var daemon = topic.isHidden() ? "" : heartbeats.problem(leader);
         if (state == null || state.id().generation() < desired.generation()) {
-            return daemon.isEmpty() ? "no state of this generation yet" : daemon;
+            return daemon.isEmpty() ? "no state recorded for this generation yet" : daemon;
         }
         var failure = state.failure();
         var failed =

@@ -2,6 +2,8 @@
 package io.kmirrord.cli.io;
 
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,69 +11,129 @@ import org.jspecify.annotations.Nullable;
  * unreachable, KM5xxx out of time, KM6xxx not level with the source; the exit code follows from that.
  */
 public enum CliError {
-    BAD_NAME(1001, "the mirror's name: %s", "choose a name of the accepted characters"),
-    BAD_PATTERN(1002, "pattern '%s': %s; accepted: topic names and RE2 patterns of whole names", "correct it"),
-    BAD_SETTINGS(1003, "settings of mirror '%s' are not accepted:%s", "correct what is listed"),
+    BAD_NAME(1001, "invalid mirror name: %s", "choose a name of 1 to 100 of the characters a-z A-Z 0-9 . _ -"),
+    BAD_PATTERN(
+            1002,
+            "invalid pattern '%s': %s; accepted: topic names, and RE2 patterns that match the whole name",
+            "retry with a valid pattern, quoted for the shell, such as 'orders.*'"),
+    BAD_SETTINGS(
+            1003,
+            "invalid settings for mirror '%s':%s",
+            "correct the listed settings and retry; docs/reference/mirror-settings.md has the accepted values"),
     SOURCE_MISSING(
             1004,
             "mirror '%s' has no source",
-            "give --source PROFILE, or --source HOST:PORT[,HOST:PORT] of a source in plain text"),
+            "specify --source PROFILE, or --source HOST:PORT[,HOST:PORT] for a plaintext source"),
     BAD_DURATION(
-            1005, "duration '%s'; accepted: 1 to 999999 with unit ms, s, m, h or d, such as 30s or 5m", "correct it"),
+            1005,
+            "invalid duration '%s'; accepted: 1 to 999999 with unit ms, s, m, h or d",
+            "retry with a number and a unit, such as 30s or 5m"),
     NO_BOOTSTRAP(
             1006,
-            "no destination cluster is named",
-            "give --bootstrap-server HOST:PORT[,HOST:PORT], or set MIRRORCTL_BOOTSTRAP_SERVER"),
-    BAD_FILE(1007, "file %s: %s", "name a file that can be read or written"),
-    BAD_ASSIGNMENT(1008, "'%s'; accepted: key=value", "correct it"),
-    CONTRADICTION(1009, "%s and %s contradict each other", "give one of them"),
-    SETTING_NOT_SET(1010, "setting '%s' is not set for mirror '%s'; set are: %s", "unset one of these"),
-    BAD_CLIENT_CONFIG(1011, "settings of the connection: %s", "correct it in --command-config"),
-    BAD_TOPIC_NAME(1012, "the name of our own topic: %s", "correct --state-topic or --progress-topic"),
-    NOTHING_TO_PRUNE(1013, "salvage prune of mirror '%s' names no salvage", "give ids, or --older-than DURATION"),
-    PATTERN_NOT_SET(1014, "pattern '%s' is not in the list '%s' of mirror '%s'; in it are: %s", "remove one of these"),
-    BAD_DEFINITIONS(1015, "the mirrors in %s are not accepted, and nothing was changed:%s", "correct what is listed"),
-    BAD_TIME(1016, "time '%s'; accepted: a time in the past with its zone, such as %s", "correct it"),
+            "no destination cluster is specified",
+            "pass --bootstrap-server HOST:PORT[,HOST:PORT], or set MIRRORCTL_BOOTSTRAP_SERVER"),
+    BAD_FILE(1007, "cannot use file %s: %s", "check the path and the contents of the file, then retry"),
+    BAD_ASSIGNMENT(1008, "invalid setting '%s'; accepted: key=value", "retry with --set KEY=VALUE"),
+    CONTRADICTION(1009, "%s and %s cannot be used together", "remove one of them and retry"),
+    SETTING_NOT_SET(
+            1010,
+            "cannot unset '%s': it is not set for mirror '%s'; current settings: %s",
+            "run `mirrorctl config {2:MIRROR}` to see the keys that can be unset"),
+    BAD_CLIENT_CONFIG(1011, "invalid client configuration: %s", "correct the property in --command-config"),
+    BAD_TOPIC_NAME(
+            1012, "invalid name for the state or progress topic: %s", "correct --state-topic or --progress-topic"),
+    NOTHING_TO_PRUNE(
+            1013,
+            "no salvages of mirror '%s' are selected for pruning",
+            "pass --older-than DURATION, or IDs from `mirrorctl salvage list {1:MIRROR}`"),
+    PATTERN_NOT_SET(
+            1014,
+            "cannot remove pattern '%s': it is not in the '%s' list of mirror '%s'; current patterns: %s",
+            "spell the pattern exactly as `mirrorctl config {3:MIRROR}` shows it"),
+    BAD_DEFINITIONS(
+            1015,
+            "invalid mirror definitions in %s; nothing was changed:%s",
+            "correct the listed problems, then check the file with `mirrorctl apply --dry-run -f FILE`"),
+    BAD_TIME(
+            1016,
+            "invalid time '%s'; accepted: a past time with a time zone, such as %s",
+            "retry with a time in that format, or with earliest or latest"),
 
-    UNKNOWN_MIRROR(2001, "there is no mirror '%s'%s", "mirrorctl list shows those there are"),
-    MIRROR_EXISTS(2002, "mirror '%s' exists; its source is %s", "use it, or choose another name"),
+    UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
+    MIRROR_EXISTS(
+            2002,
+            "mirror '%s' already exists, with source %s",
+            "choose another name, or inspect the existing mirror with `mirrorctl describe {1:MIRROR}`"),
     TOPIC_IN_OTHER_MIRROR(
             2003,
-            "topic '%s' is in mirror '%s', where it is to be %s",
-            "stop it there first: a topic has one source at a time"),
-    MIRROR_NOT_EMPTY(2004, "mirror '%s' has topics that are not STOPPED: %s", "mirrorctl stop MIRROR"),
+            "topic '%s' already belongs to mirror '%s' (desired state %s), and a topic can have only one source",
+            "to move the topic, run `mirrorctl stop {2:MIRROR} --topics {1:TOPIC}`, then retry"),
+    MIRROR_NOT_EMPTY(
+            2004,
+            "cannot delete mirror '%s': it has topics that are not STOPPED: %s",
+            "run `mirrorctl stop {1:MIRROR}` to end mirroring and make them writable, then retry"),
     ALREADY_STARTED(
             2005,
-            "topics of mirror '%s' are started already: %s",
-            "resume a paused one, recover a failed one; to begin anew stop it first"),
-    RESERVED_TOPIC(2006, "topic '%s' is internal and never mirrored", "leave it out"),
-    NO_TOPIC_MATCHES(2007, "nothing in mirror '%s' matches %s; its topics are: %s", "correct --topics"),
-    NO_PATTERNS(2008, "mirror '%s' has no patterns, so there is nothing to start", "name topics: --topics PATTERN,..."),
-    TOPIC_STOPPED(2009, "topic '%s' of mirror '%s' is stopped", "mirrorctl start makes it a mirror again"),
+            "mirror '%s' has already started these topics: %s",
+            "remove them from --topics; run `mirrorctl resume {1:MIRROR}` for paused topics or `mirrorctl recover {1:MIRROR}` for failed ones"),
+    RESERVED_TOPIC(
+            2006, "topic '%s' is internal and cannot be mirrored", "remove it from the list of topics and retry"),
+    NO_TOPIC_MATCHES(
+            2007,
+            "no topic in mirror '%s' matches %s; its topics are: %s",
+            "correct --topics; `mirrorctl describe {1:MIRROR} --all` lists all topics"),
+    NO_PATTERNS(
+            2008,
+            "cannot start mirror '%s': it has no topic patterns",
+            "run `mirrorctl start {1:MIRROR} --topics PATTERN,...`"),
+    TOPIC_STOPPED(
+            2009,
+            "topic '%s' of mirror '%s' is stopped",
+            "to mirror it again, first preview the effect with `mirrorctl start {2:MIRROR} --topics {1:TOPIC} --dry-run`"),
     STATE_TOPIC_MISSING(
-            2010, "there is no state topic: %s", "mirrorctl create makes the first mirror, and the topic with it"),
-    FOREIGN_FORMAT(2011, "the state topic is not kmirrord's: %s", "name kmirrord's own topic with --state-topic"),
-    WRONG_STATE_TOPIC(2012, "the state topic has wrong settings: %s", "restore the topic's settings"),
-    NATIVE_MIRRORING(2013, "the destination mirrors by itself: %s", "a cluster is mirrored into by one of the two"),
-    STATE_TOPIC_LOST(2014, "the state topic is lost: %s", "restore the topic, or mirrorctl state import"),
-    REFUSED_BY_DAEMON(2015, "%s of mirror '%s' was refused: %s%s", "see the reason"),
-    OVERTAKEN(2016, "mirror '%s' was changed by another command at the same time", "check it, then repeat"),
-    IMPORT_REFUSED(2017, "not imported: %s", "see mirrorctl state import --help"),
-    UNKNOWN_SALVAGE(2018, "mirror '%s' has no salvage '%s'", "mirrorctl salvage list shows those there are"),
+            2010,
+            "the state topic does not exist: %s",
+            "check --bootstrap-server and --state-topic; on a new destination, `mirrorctl create` creates the topic with the first mirror"),
+    FOREIGN_FORMAT(
+            2011,
+            "the state topic is not in kmirrord's format: %s",
+            "specify kmirrord's state topic with --state-topic"),
+    WRONG_STATE_TOPIC(
+            2012,
+            "the state topic is misconfigured: %s",
+            "restore the topic's configuration with kafka-configs.sh, then retry"),
+    NATIVE_MIRRORING(
+            2013,
+            "the destination uses Kafka's native mirroring: %s",
+            "use either native mirroring or kmirrord on a destination cluster, not both"),
+    STATE_TOPIC_LOST(2014, "the state topic is lost: %s", "restore a backup with `mirrorctl state import FILE`"),
+    REFUSED_BY_DAEMON(
+            2015,
+            "%s of mirror '%s' was rejected: %s%s",
+            "resolve the reported cause and retry; `mirrorctl describe {2:MIRROR}` shows the mirror's state, and `mirrorctl check {2:MIRROR}` tests its source"),
+    OVERTAKEN(
+            2016,
+            "mirror '%s' was changed concurrently by another command",
+            "review the other change with `mirrorctl history {1:MIRROR}`, then retry"),
+    IMPORT_REFUSED(
+            2017,
+            "cannot import the state: %s",
+            "import an unmodified file from `mirrorctl state export` into an empty state topic; `mirrorctl state import --help` explains --force"),
+    UNKNOWN_SALVAGE(2018, "mirror '%s' has no salvage '%s'", "run `mirrorctl salvage list {1:MIRROR}` to see the IDs"),
     SALVAGE_ELSEWHERE(
             2019,
-            "salvage '%s' is not on this host: it lies on host %s, beside node %s, as %s",
-            "run mirrorctl salvage export on that host, by a user who may read the file"),
-    SALVAGE_DAMAGED(2020, "file %s is not as it was saved: %s", "restore the file from a backup of this host"),
-    EXPORT_EXISTS(2021, "file %s exists and is not overwritten", "give another folder with --to"),
+            "salvage '%s' was not found on this host: it was saved on host %s (node %s) as %s",
+            "run `mirrorctl salvage export` on that host, as a user with read permission for the file"),
+    SALVAGE_DAMAGED(2020, "salvage file %s is damaged: %s", "restore the file from a backup of this host"),
+    EXPORT_EXISTS(2021, "cannot export: file %s already exists", "specify another directory with --to"),
     NOT_AGREED(
             2025,
-            "%s of mirror '%s' was not begun, since nobody agreed to it: %s",
-            "type the mirror's name when asked; in a script give --yes"),
+            "%s of mirror '%s' was not confirmed, so nothing was changed: %s",
+            "type the mirror's name at the prompt; in a script, pass --yes"),
     LOCAL_RECORDS(
             2026,
-            "nothing of mirror '%s' was started, and every topic is as it was: %s%s",
-            "nothing, to keep them; --dry-run shows them again"),
+            "mirror '%s' was not started, and no topic was changed: %s%s",
+            "to keep these records, leave the topics stopped; repeat the command with --dry-run to list them again"),
     ADDRESS_REJECTED(
             2027,
             "mirror '%s' cannot use the source address %s: the daemons on nodes %s require a source profile. Nothing was changed",
@@ -81,37 +143,49 @@ public enum CliError {
 
     NOT_AUTHORIZED(
             3001,
-            "not authorised: %s",
-            "grant the right to the principal of --command-config; the security guide lists what operators and viewers need"),
-    FILE_DENIED(3002, "no access to file %s", "change its permissions, or name another"),
+            "not authorized: %s",
+            "grant the permission to the principal in --command-config; docs/security.md lists the ACLs for operators and viewers"),
+    FILE_DENIED(3002, "permission denied for file %s", "change the file's permissions, or specify another file"),
     SOURCE_DENIED(
             3003,
-            "the source of mirror '%s' does not let the daemons in: %s",
-            "correct the login in the source's profile, or grant its principal DESCRIBE on the topics"),
+            "the source of mirror '%s' denied access to the daemons: %s",
+            "correct the credentials in the source profile, or grant its principal DESCRIBE on the topics; then run `mirrorctl check {1:MIRROR}`"),
     LOGIN_REFUSED(
             3004,
-            "the destination does not let this client in: %s",
-            "correct user and password in sasl.jaas.config of --command-config"),
+            "authentication with the destination failed: %s",
+            "correct the username and password in sasl.jaas.config of --command-config"),
 
-    UNREACHABLE(4001, "the destination does not answer: %s", "check --bootstrap-server, the network and the brokers"),
+    UNREACHABLE(
+            4001,
+            "the destination is unreachable: %s",
+            "check --bootstrap-server, the network and the brokers, then retry"),
     SOURCE_UNREACHABLE(
             4002,
-            "the source of mirror '%s' does not answer the daemons: %s",
-            "check the address of the source, the network and the source's brokers"),
+            "the daemons cannot reach the source of mirror '%s': %s",
+            "check the source's address, network and brokers; `mirrorctl check {1:MIRROR}` tests the connection from every daemon"),
     LEADERLESS(
             4003,
-            "nothing is known of mirror '%s', since partition %s of topic %s has no leader",
-            "start one of its brokers, which kafka-topics.sh --describe names"),
+            "cannot read the state of mirror '%s': partition %s of topic %s has no leader",
+            "start a broker with a replica of that partition; `kafka-topics.sh --describe --topic {3:TOPIC}` lists the replicas"),
 
-    OUT_OF_TIME(5001, "not done in time: %s", "check the brokers, then repeat; what was begun may still happen"),
+    OUT_OF_TIME(
+            5001,
+            "timed out: %s",
+            "check the destination brokers; the change may still take effect, so run `mirrorctl describe` before you retry"),
     NO_ANSWER(
             5002,
-            "no daemon answered the request to %s topics of mirror '%s' within %s: %s; it stands until %s",
-            "start the daemons: one that comes up before then acts on it"),
+            "no daemon responded to the %s request for mirror '%s' within %s: %s; the request is pending until %s",
+            "check that the daemons are running with `mirrorctl describe {2:MIRROR}`; a daemon that starts before the request expires will execute it"),
 
-    LAGGING(6001, "mirror '%s' was not promoted, and nothing was changed: %s", "promote again");
+    LAGGING(
+            6001,
+            "mirror '%s' was not promoted, and nothing was changed: %s",
+            "stop the producers on the source, then retry the promote");
 
     private static final int PER_CATEGORY = 1000;
+
+    /** In a remedy, {2:MIRROR} stands for the second value of the text; the reference table shows MIRROR. */
+    private static final Pattern VALUE = Pattern.compile("\\{([1-9]):([A-Z]+)}");
 
     private final int number;
     private final String text;
@@ -146,12 +220,15 @@ public enum CliError {
 
     /** Returns what an operator does about it. */
     public String remedy() {
-        return remedy;
+        return VALUE.matcher(remedy).replaceAll("$2");
     }
 
     /** Returns the exception, with the values that the text wants. */
     public CliException with(@Nullable Object... values) {
-        return new CliException(this, String.format(Locale.ROOT, text, values), remedy);
+        String filled = VALUE.matcher(remedy)
+                .replaceAll(value ->
+                        Matcher.quoteReplacement(String.valueOf(values[Integer.parseInt(value.group(1)) - 1])));
+        return withRemedy(filled, values);
     }
 
     /** As {@link #with}, with a remedy made for the case. */

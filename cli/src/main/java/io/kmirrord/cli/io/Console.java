@@ -18,6 +18,11 @@ public record Console(PrintWriter out, PrintWriter err, int width) {
         this(out, err, ENDLESS);
     }
 
+    /** Returns whether a terminal shows the output, rather than a pipe or a file. */
+    public boolean isTerminal() {
+        return width != ENDLESS;
+    }
+
     /** A result, flushed. Tables are fitted to the terminal; documents are for programs and stay as they are. */
     public void result(OutputFormat format, String text) {
         var lines = Printable.lines(text);

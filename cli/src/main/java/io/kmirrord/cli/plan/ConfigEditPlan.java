@@ -3,6 +3,7 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public record ConfigEditPlan(
                 excludes.of(present.excludes(), mirror, steps),
                 stamp.nowMs());
         if (steps.isEmpty()) {
-            return Plan.nothing("mirror " + mirror + " has these settings already");
+            return Plan.nothing("mirror " + mirror + " already has these settings");
         }
         return new Plan(
                 steps,
@@ -75,18 +76,17 @@ public record ConfigEditPlan(
     private List<String> notes(StateView view, List<String> started) {
         var notes = new ArrayList<String>();
         if (!includes.add().isEmpty()) {
-            notes.add("added topics are not mirrored before they are started: mirrorctl start " + mirror + " --topics "
+            notes.add("added topics are not mirrored until they are started: mirrorctl start " + mirror + " --topics "
                     + String.join(",", includes.add().texts()));
         }
         var ended = includes.remove().stream().filter(started::contains).toList();
         if (!ended.isEmpty()) {
-            notes.add("started topics stay as they are; new ones at the source do not start by "
-                    + String.join(", ", ended) + " any more");
+            notes.add("started topics are not affected; new source topics no longer start automatically by matching "
+                    + String.join(", ", ended));
         }
         if (!excludes.remove().isEmpty() && !started.isEmpty()) {
-            notes.add(
-                    "topics that were never started and are no longer excluded start by themselves where one of these means"
-                            + " them: " + String.join(", ", started));
+            notes.add("topics that were never started and are no longer excluded start automatically if they match: "
+                    + String.join(", ", started));
         }
         notes.addAll(excludedLive(view));
         return notes;
@@ -102,8 +102,9 @@ public record ConfigEditPlan(
                 .toList();
         return live.isEmpty()
                 ? List.of()
-                : List.of(live.size() + " started topics are excluded by now and stay as they are, " + live.get(0)
-                        + " among them: mirrorctl stop " + mirror + " --topics "
+                : List.of(Plural.of(live.size(), "started topic is", "started topics are")
+                        + " now excluded but still mirrored, including " + live.get(0)
+                        + "; to end mirroring: mirrorctl stop " + mirror + " --topics "
                         + String.join(",", excludes.add().texts()));
     }
 }

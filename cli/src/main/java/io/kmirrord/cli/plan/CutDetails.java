@@ -2,6 +2,7 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
@@ -102,7 +103,7 @@ public record CutDetails(int cuts, long records, long bytes, Map<String, String>
 
     /** Returns one line for operators. */
     public String summary(String mirror) {
-        return records + " (" + bytes + " bytes, in " + cuts + (cuts == 1 ? " cut" : " cuts")
-                + "), saved before: mirrorctl salvage list " + mirror;
+        return records + " (" + Plural.of(bytes, "byte") + ", in " + Plural.of(cuts, "truncation")
+                + "), salvaged first: mirrorctl salvage list " + mirror;
     }
 }

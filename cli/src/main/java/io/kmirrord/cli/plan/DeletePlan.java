@@ -5,6 +5,7 @@ import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Reason;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -23,7 +24,8 @@ import java.util.stream.IntStream;
  */
 public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
     /** Loss that the operator has to agree to. */
-    public static final String FORGETS = "forgets where its topics ended: a failback then copies all of them in full";
+    public static final String FORGETS =
+            "discards the offsets at which its topics stopped: a later failback must replicate them in full";
 
     /**
      * Decides.
@@ -39,17 +41,15 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
                 .toList();
         if (!hidden.isEmpty()) {
             throw CliError.NOT_AUTHORIZED.with(
-                    "whether all partitions are stopped is not known without DESCRIBE on topics " + Texts.some(hidden));
+                    "cannot check that all partitions are stopped without DESCRIBE permission on "
+                            + Texts.some(hidden));
         }
         var live = facts.topics().values().stream()
                 .filter(desired -> !isStopped(facts, desired))
                 .map(StateView.DesiredTopic::topic)
                 .toList();
         if (!live.isEmpty()) {
-            throw CliError.MIRROR_NOT_EMPTY.withRemedy(
-                    "mirrorctl stop " + mirror + " makes them ordinary topics; then delete it",
-                    mirror,
-                    Texts.some(live));
+            throw CliError.MIRROR_NOT_EMPTY.with(mirror, Texts.some(live));
         }
         var present = facts.definition();
         var deleted = new RecordValue.Mirror(
@@ -79,7 +79,9 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
     }
 
     private static List<String> notes(int topics) {
-        var kept = "its " + topics + " topics stay as they are at the destination";
+        var kept = topics == 0
+                ? "no topics are affected"
+                : Plural.of(topics, "topic remains", "topics remain") + " unchanged on the destination";
         return topics == 0 ? List.of(kept) : List.of(kept, FORGETS);
     }
 

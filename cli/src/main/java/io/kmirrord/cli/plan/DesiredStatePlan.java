@@ -3,6 +3,7 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
@@ -48,8 +49,8 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
         var notes = new ArrayList<String>();
         for (var topic : topics) {
             if (topic.state() != Desired.STOPPED && !among.contains(topic.topic())) {
-                notes.add(topic.topic() + " is new since the command began, and goes on being mirrored: " + verb
-                        + " again");
+                notes.add(topic.topic() + " was added while this command ran and is still mirrored; run " + verb
+                        + " again to include it");
                 continue;
             }
             var skipped = skipped(facts, topic);
@@ -77,13 +78,13 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
         if (verb.stops() && patterns.isEmpty()) {
             var withdrawn = OpenRequests.withdrawn(view, mirror);
             if (!withdrawn.isEmpty()) {
-                steps.add("withdraw " + withdrawn.size() + " requests to start that no daemon has answered");
+                steps.add("withdraw " + Plural.of(withdrawn.size(), "pending start request"));
                 writes.addAll(withdrawn);
             }
         }
         var definition = facts.definition();
         if (topics.isEmpty() && verb.stops() && !definition.started().isEmpty()) {
-            steps.add("start none of the topics that match " + String.join(", ", definition.started()));
+            steps.add("disable the automatic start of topics that match " + String.join(", ", definition.started()));
             writes.add(MirrorEdits.revision(view, mirror, MirrorEdits.unstarted(definition, stamp.nowMs()), stamp));
         } else if (topics.isEmpty()) {
             notes.add("mirror " + mirror + " has no topics yet");
@@ -125,7 +126,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
         if (patterns.literals().contains(topic.topic())) {
             throw CliError.TOPIC_STOPPED.with(topic.topic(), mirror);
         }
-        return topic.topic() + " is stopped and stays so";
+        return topic.topic() + " is stopped and was skipped";
     }
 
     /**

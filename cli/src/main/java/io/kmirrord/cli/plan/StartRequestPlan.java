@@ -87,8 +87,8 @@ public record StartRequestPlan(
         if (consents.isEmpty() || !requested.isEmpty()) {
             var key = new RecordKey.Request(mirror, stamp.operationId());
             request = Optional.of(key);
-            steps.add("ask the daemons to start "
-                    + (requested.isEmpty() ? "the patterns of the mirror" : Texts.some(requested)));
+            steps.add("request the start of "
+                    + (requested.isEmpty() ? "the topics that match the mirror's patterns" : Texts.some(requested)));
             writes.add(new StateRecord(
                     key,
                     new RecordValue.StartRequest(
@@ -115,12 +115,7 @@ public record StartRequestPlan(
         for (var topic : includes.literals()) {
             for (var desired : view.desiredByMirrors(topic)) {
                 if (!desired.mirror().equals(mirror) && desired.state() != Desired.STOPPED) {
-                    throw CliError.TOPIC_IN_OTHER_MIRROR.withRemedy(
-                            "mirrorctl stop " + desired.mirror() + " --topics " + topic
-                                    + ": a topic has one source at a time",
-                            topic,
-                            desired.mirror(),
-                            desired.state());
+                    throw CliError.TOPIC_IN_OTHER_MIRROR.with(topic, desired.mirror(), desired.state());
                 }
             }
         }

@@ -24,7 +24,8 @@ public final class GoalCheck {
     /** Failures that pass by themselves mostly do so at the first or second retry. */
     private static final int ATTEMPTS_WAITED_FOR = 3;
 
-    private static final String START_A_BROKER = "start one of its brokers: the rest is done by itself";
+    private static final String START_A_BROKER =
+            "start a broker with a replica of that partition; the operation then completes automatically";
 
     private GoalCheck() {}
 
@@ -89,8 +90,7 @@ public final class GoalCheck {
             Goal goal, MirrorSnapshot facts, @Nullable DestinationTopic topic, Heartbeats heartbeats) {
         var desired = facts.topics().get(goal.topic());
         if (desired == null) {
-            return Stream.of(PartitionResult.ofTopic(
-                    goal.topic(), GoalStatus.OVERTAKEN, "its desired state is gone: the mirror was deleted"));
+            return Stream.of(PartitionResult.ofTopic(goal.topic(), GoalStatus.OVERTAKEN, "the mirror was deleted"));
         }
         if (desired.generation() > goal.generation() || desired.state() != goal.desired()) {
             return Stream.of(PartitionResult.ofTopic(
@@ -106,10 +106,11 @@ public final class GoalCheck {
             return Stream.of(PartitionResult.ofTopic(goal.topic(), status, absent));
         }
         if (topic.isHidden() && states.isEmpty()) {
-            return Stream.of(PartitionResult.ofTopic(
-                    goal.topic(),
-                    GoalStatus.WAITING,
-                    "no state yet; its partitions are not known, since this user may not DESCRIBE it"));
+            return Stream.of(
+                    PartitionResult.ofTopic(
+                            goal.topic(),
+                            GoalStatus.WAITING,
+                            "no state recorded yet; its partitions are unknown because this principal lacks DESCRIBE permission on the topic"));
         }
         var partitions =
                 topic.isHidden() ? states.lastKey() + 1 : topic.leaders().size();

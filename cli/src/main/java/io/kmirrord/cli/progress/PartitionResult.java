@@ -17,7 +17,7 @@ public record PartitionResult(
 
     /** Returns the entry of a topic that the daemon refused to start. */
     public static PartitionResult refused(String topic) {
-        return ofTopic(topic, GoalStatus.FAILED, "refused by the daemon");
+        return ofTopic(topic, GoalStatus.FAILED, "rejected by the coordinator");
     }
 
     static PartitionResult ofTopic(String topic, GoalStatus arrived, String reason) {

@@ -7,6 +7,7 @@ import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -29,14 +29,14 @@ public final class Waiter {
     private final Clock clock;
     private final long deadlineNanos;
     private final boolean awaitsLeaders;
-    private final Consumer<String> progress;
+    private final ProgressLines progress;
     private final String goesOn;
 
     /**
      * Starts the time.
      *
      * @param awaitsLeaders whether partitions without a leader are waited for
-     * @param progress takes a line whenever the count of done partitions has changed
+     * @param progress prints the count of done partitions until the wait ends
      * @param goesOn said if the operator interrupts the wait
      */
     public Waiter(
@@ -44,7 +44,7 @@ public final class Waiter {
             Clock clock,
             Duration timeout,
             boolean awaitsLeaders,
-            Consumer<String> progress,
+            ProgressLines progress,
             String goesOn) {
         this.destination = destination;
         this.clock = clock;
@@ -69,16 +69,14 @@ public final class Waiter {
     public List<PartitionResult> results(String mirror, List<Goal> goals) {
         var names = goals.stream().map(Goal::topic).toList();
         var topics = new Topics(names);
-        var reported = new long[] {-1};
         return until(
                 () -> {
                     var results = judge(mirror, goals, topics.get());
                     var done = results.stream()
                             .filter(result -> result.arrived() == GoalStatus.YES)
                             .count();
-                    if (done != reported[0]) {
-                        reported[0] = done;
-                        progress.accept(done + " of " + results.size() + " partitions are done");
+                    if (!GoalCheck.ended(results)) {
+                        progress.update(done + " of " + Plural.of(results.size(), "partition") + " done");
                     }
                     return results;
                 },
@@ -98,7 +96,7 @@ public final class Waiter {
 
     /** Checks until the result is sufficient or the time is over; returns the last result. */
     public <T> T until(Supplier<T> check, Predicate<T> enough) {
-        return InterruptNotice.during(() -> progress.accept("interrupted: " + goesOn), () -> poll(check, enough));
+        return InterruptNotice.during(() -> progress.notice("interrupted: " + goesOn), () -> poll(check, enough));
     }
 
     private <T> T poll(Supplier<T> check, Predicate<T> enough) {

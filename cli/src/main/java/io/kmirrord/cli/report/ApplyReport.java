@@ -64,11 +64,11 @@ public record ApplyReport(boolean dryRun, List<Row> mirrors) implements Report {
 
     private String summary() {
         if (has(Outcome.OVERTAKEN)) {
-            return "not all was done";
+            return "some changes were not applied";
         }
         if (!has(Outcome.CHANGED)) {
             return "nothing to change";
         }
-        return dryRun ? "nothing written (--dry-run), it would" : "done";
+        return dryRun ? "nothing written (--dry-run); planned changes:" : "done";
     }
 }

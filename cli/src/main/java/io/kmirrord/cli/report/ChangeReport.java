@@ -2,6 +2,7 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
@@ -51,7 +52,7 @@ public record ChangeReport(
         var text = verb + " " + mirror + ": ";
         return switch (phase) {
             case DRY_RUN -> text + (steps.isEmpty() ? "nothing to do" : "nothing written (--dry-run)");
-            case ACKNOWLEDGED -> text + "acknowledged, not waited for";
+            case ACKNOWLEDGED -> text + "request written; not waiting for completion (--no-wait)";
             case ENDED, OUT_OF_TIME -> text + ended();
         };
     }
@@ -61,10 +62,11 @@ public record ChangeReport(
             return steps.isEmpty() ? "nothing to do" : "done";
         }
         var done = partitions.size() - missing().size();
-        var count = done == partitions.size()
-                ? "all " + done + " partitions are done"
-                : done + " of " + partitions.size() + " partitions are done";
-        return phase == Phase.OUT_OF_TIME ? count + " when the time was over" : count;
+        if (done == partitions.size()) {
+            return (done == 1 ? "" : "all ") + Plural.of(done, "partition is", "partitions are") + " done";
+        }
+        var count = done + " of " + Plural.of(partitions.size(), "partition") + " done";
+        return phase == Phase.OUT_OF_TIME ? count + " when the timeout expired" : count;
     }
 
     private List<PartitionResult> missing() {

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.List;
@@ -23,7 +24,7 @@ public record CheckReport(String mirror, List<Row> results) implements Report {
             return List.of(new Row(node, host, true, "ok: " + answer.message(), ""));
         }
         if (answer.details().isEmpty()) {
-            return List.of(new Row(node, host, false, answer.message(), "see the log of the daemon there"));
+            return List.of(new Row(node, host, false, answer.message(), "check the log of the daemon on node " + node));
         }
         return answer.details().entrySet().stream()
                 .sorted(java.util.Map.Entry.comparingByKey())
@@ -47,8 +48,8 @@ public record CheckReport(String mirror, List<Row> results) implements Report {
 
     public String summary() {
         var nodes = nodes(results.stream());
-        return "check " + mirror + ": " + nodes(results.stream().filter(Row::ok)) + " of " + nodes
-                + " daemons can use the source";
+        return "check " + mirror + ": " + nodes(results.stream().filter(Row::ok)) + " of " + Plural.of(nodes, "daemon")
+                + " can use the source";
     }
 
     private static long nodes(Stream<Row> rows) {

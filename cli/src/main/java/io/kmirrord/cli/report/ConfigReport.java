@@ -43,7 +43,7 @@ public record ConfigReport(
                 includes.stream().filter(pattern -> !started.contains(pattern)).toList();
         return table + System.lineSeparator() + "patterns: " + text(includes)
                 + (waiting.isEmpty() ? "" : System.lineSeparator() + "not started: " + text(waiting))
-                + (excludes.isEmpty() ? "" : System.lineSeparator() + "without: " + text(excludes));
+                + (excludes.isEmpty() ? "" : System.lineSeparator() + "excluded: " + text(excludes));
     }
 
     private static String text(List<String> patterns) {

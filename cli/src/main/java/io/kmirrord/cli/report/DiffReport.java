@@ -2,6 +2,7 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.statemachine.diff.DiffAnswer;
 import io.kmirrord.statemachine.diff.Difference;
@@ -100,7 +101,7 @@ public record DiffReport(
         if (!more.isEmpty()) {
             blocks.add(more.entrySet().stream()
                     .map(entry -> entry.getKey() + ": " + entry.getValue()
-                            + " more that are not listed; narrow it with --only and --topics")
+                            + " more not listed; narrow the comparison with --only and --topics")
                     .collect(Collectors.joining(System.lineSeparator())));
         }
         if (!notRead.isEmpty()) {
@@ -129,8 +130,11 @@ public record DiffReport(
         var unintended = differences.stream().filter(row -> !row.intended()).count();
         var intended = differences.size() - unintended;
         var text = new ArrayList<String>();
-        text.add((unintended == 0 ? "no differences" : unintended == 1 ? "1 difference" : unintended + " differences")
-                + " in " + (subjects.isEmpty() ? "nothing" : String.join(", ", subjects)));
+        text.add(
+                subjects.isEmpty()
+                        ? "nothing was compared"
+                        : (unintended == 0 ? "no differences" : Plural.of(unintended, "difference")) + " in "
+                                + String.join(", ", subjects));
         if (intended > 0) {
             text.add(intended + " intended");
         }

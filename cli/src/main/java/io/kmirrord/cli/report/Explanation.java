@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Output of {@code explain}: all that is known of a topic, a partition or a group. Immutable.
@@ -27,8 +29,13 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
      * Looks for a name.
      *
      * @param definitions of all mirrors, by name
+     * @param committed partitions in which a group of that name has offsets on the destination; empty if they are unknown
      */
-    public static Explanation of(String name, List<MirrorReport> all, Map<String, RecordValue.Mirror> definitions) {
+    public static Explanation of(
+            String name,
+            List<MirrorReport> all,
+            Map<String, RecordValue.Mirror> definitions,
+            Optional<Set<TopicPartition>> committed) {
         var found = all.stream()
                 .map(mirror -> mirror.only(name))
                 .filter(mirror -> !mirror.topics().isEmpty())
@@ -38,13 +45,20 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
                 .filter(one -> one.kind().contains("group"))
                 .filter(one -> one.name().equals(name) || one.name().startsWith(name + " in "))
                 .forEach(one -> findings.add(new Finding(
-                        "mirror " + mirror.mirror() + " does not sync " + one.kind() + " " + one.name() + ": it "
+                        "mirror " + mirror.mirror() + " does not sync " + one.kind() + " " + one.name() + ": "
                                 + one.text() + " (" + one.reason() + ")",
                         ""))));
+        if (findings.isEmpty()) {
+            committed.ifPresent(partitions -> findings.addAll(GroupFindings.of(name, partitions, all)));
+        }
         if (found.isEmpty() && findings.isEmpty()) {
             definitions.forEach((mirror, definition) -> findings.add(pattern(name, mirror, definition)));
             findings.add(new Finding(
-                    "if it is a group: no mirror reports a reason not to sync it; this compares its offsets",
+                    "if " + name + " is a consumer group: "
+                            + (committed.isPresent()
+                                    ? "no committed offsets were found for mirror topics on the destination"
+                                    : "its offsets on the destination could not be read (this needs DESCRIBE permission on the group and a running group coordinator)")
+                            + ", and no mirror lists it as skipped; to compare offsets with the source, run:",
                     "mirrorctl diff MIRROR --only groups"));
         }
         return new Explanation(name, found, findings);
@@ -55,19 +69,19 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
         var excluded = matching(definition.excludes(), topic);
         if (excluded.isPresent()) {
             return new Finding(
-                    "mirror " + mirror + " leaves out topic " + topic + " by its pattern " + excluded.get(),
+                    "mirror " + mirror + " excludes topic " + topic + " with pattern " + excluded.get(),
                     "mirrorctl config " + mirror + " --remove-exclude '" + excluded.get() + "'");
         }
         if (matching(definition.started(), topic).isPresent()) {
             return new Finding(
                     "mirror " + mirror + " starts topic " + topic
-                            + " by itself once the source has it and the daemons may see it; this tries their rights",
+                            + " automatically once it exists on the source and the daemons can describe it; to test their permissions, run:",
                     "mirrorctl check " + mirror);
         }
         return matching(definition.includes(), topic)
                 .map(pattern -> new Finding(
-                        "mirror " + mirror + " has topic " + topic + " in its pattern " + pattern
-                                + ", which was never started",
+                        "topic " + topic + " matches pattern " + pattern + " of mirror " + mirror
+                                + ", but that pattern has not been started",
                         start))
                 .orElseGet(() -> new Finding("no pattern of mirror " + mirror + " matches topic " + topic, start));
     }
@@ -94,7 +108,7 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
                     + (finding.command().isEmpty() ? "" : System.lineSeparator() + "    " + finding.command()));
         }
         return blocks.isEmpty()
-                ? "there is no mirror"
+                ? "no mirrors"
                 : String.join(System.lineSeparator().repeat(2), blocks);
     }
 }

@@ -42,7 +42,7 @@ record FailureReport(
     /** Returns when it is tried again. */
     String retry() {
         return nextRetry == null
-                ? "not tried again by itself"
+                ? "not retried automatically"
                 : "attempt " + attempt + " of " + maxAttempts + ", next retry " + nextRetry;
     }
 }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Output of {@code history}. Immutable. */
 public record HistoryReport(List<Row> operations) {
+    /** Key among the stored details of an operation that the coordinator rejected; its value is the error number. */
+    public static final String REJECTED = "rejected";
+
     /**
      * An operation.
      *
@@ -25,6 +28,7 @@ public record HistoryReport(List<Row> operations) {
      * @param topics names or patterns; empty: all of the mirror
      * @param result null where the command did not stay until the end
      * @param details counts, positions and cuts by topic
+     * @param rejected whether the coordinator rejected it; false also for records of releases that did not store that
      */
     record Row(
             String at,
@@ -34,7 +38,18 @@ public record HistoryReport(List<Row> operations) {
             List<String> topics,
             @Nullable Boolean done,
             @Nullable String result,
-            Map<String, String> details) {
+            Map<String, String> details,
+            boolean rejected) {
+        private String resultLine() {
+            if (result == null) {
+                return "no result was recorded";
+            }
+            if (rejected) {
+                return "REJECTED (" + details.get(REJECTED) + "): " + result;
+            }
+            return Boolean.FALSE.equals(done) ? "NOT COMPLETED: " + result : result;
+        }
+
         private static Row of(StateView view, RecordKey.Operation key, RecordValue.Operation operation) {
             var outcome = view.get(new RecordKey.OperationOutcome(key.mirror(), key.operationId()))
                     .filter(RecordValue.Outcome.class::isInstance)
@@ -48,7 +63,8 @@ public record HistoryReport(List<Row> operations) {
                     operation.topics(),
                     outcome == null ? null : outcome.done(),
                     outcome == null ? null : outcome.message(),
-                    outcome == null ? Map.of() : new TreeMap<>(outcome.details()));
+                    outcome == null ? Map.of() : new TreeMap<>(outcome.details()),
+                    outcome != null && outcome.details().containsKey(REJECTED));
         }
     }
 
@@ -85,14 +101,14 @@ public record HistoryReport(List<Row> operations) {
         for (var row : operations) {
             lines.add(row.at + "  " + row.verb + " " + row.mirror + " by " + row.by
                     + (row.topics.isEmpty() ? "" : ": " + Texts.some(row.topics)));
-            lines.add("  " + (row.result == null ? "its end was not recorded" : row.result));
+            lines.add("  " + row.resultLine());
             row.details.forEach((name, value) -> {
                 // Positions and cuts have their topic behind a dot.
-                if (details || (!name.contains(".") && !value.equals("0"))) {
+                if (!name.equals(REJECTED) && (details || (!name.contains(".") && !value.equals("0")))) {
                     lines.add("  " + name + ": " + value);
                 }
             });
         }
-        return lines.isEmpty() ? "nothing was done yet" : String.join(System.lineSeparator(), lines);
+        return lines.isEmpty() ? "no operations recorded" : String.join(System.lineSeparator(), lines);
     }
 }

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.cli.io.TextTable;
 import java.util.Comparator;
@@ -45,7 +46,7 @@ public record LagReport(
     @Override
     public String print() {
         if (topics.isEmpty()) {
-            return "mirror " + mirror + " copies no topics";
+            return "mirror " + mirror + " is not replicating any topics";
         }
         var table = new TextTable("TOPIC", "RECORDS", "BYTES", "BEHIND", "WRITTEN/S", "COPIED/S", "TREND");
         topics.stream().limit(SHOWN).forEach(lag -> row(table, lag));
@@ -54,14 +55,14 @@ public record LagReport(
         }
         var more = topics.size() <= SHOWN
                 ? ""
-                : System.lineSeparator() + "and " + (topics.size() - SHOWN) + " topics that are less behind";
+                : System.lineSeparator() + "and " + Plural.of(topics.size() - SHOWN, "more topic") + " not listed";
         if (total.unknown() > 0) {
-            more += System.lineSeparator() + "not known of " + total.unknown() + " partitions: mirrorctl describe "
-                    + mirror;
+            more += System.lineSeparator() + "lag is unknown for " + Plural.of(total.unknown(), "partition")
+                    + "; run `mirrorctl describe " + mirror + "`";
         }
         var away = sourceAwaySince == null
                 ? ""
-                : "no answer from the source since " + sourceAwaySince + ": it may hold more than was known then"
+                : "no response from the source since " + sourceAwaySince + ": the actual lag may be higher"
                         + System.lineSeparator();
         return away + table + more;
     }

@@ -51,7 +51,7 @@ public record ListReport(List<Row> mirrors) implements Report {
                 Durations.behind(row.lagMs()),
                 row.source(),
                 states(row),
-                row.sourceAwaySince() == null ? "" : "no answer from the source since " + row.sourceAwaySince()));
+                row.sourceAwaySince() == null ? "" : "no response from the source since " + row.sourceAwaySince()));
         return table.toString();
     }
 

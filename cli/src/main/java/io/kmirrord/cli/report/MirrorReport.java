@@ -166,9 +166,10 @@ public record MirrorReport(
                 .orElse(Long.MAX_VALUE);
         var command = "mirrorctl config " + mirror + " --set on.source.shrink=";
         return waitMs == Long.MAX_VALUE
-                ? "removed here by retention alone; at once: " + command + "apply"
-                : "removed here at " + Instant.parse(since).plusMillis(waitMs) + "; at once: " + command
-                        + "apply; never: " + command + "keep";
+                ? "only retention deletes them on the destination; to delete them now: " + command + "apply"
+                : "they will be deleted on the destination at "
+                        + Instant.parse(since).plusMillis(waitMs) + "; to delete them now: " + command
+                        + "apply; to keep them: " + command + "keep";
     }
 
     /** Settings that another release wrote, and this one does not know, are no reason to show nothing. */

@@ -2,11 +2,13 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.plan.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,9 @@ final class MirrorText {
     private static final String ABSENT = "-";
     /** Lines of one kind that are printed unless all are wanted. */
     private static final int SOME = 5;
+
+    /** Reasons of skipped syncs that only repeat that the source is down. */
+    private static final Set<String> OUTAGE = Set.of("ROUND_FAILED", "SOURCE_UNREACHABLE");
 
     private final MirrorReport mirror;
     private final boolean all;
@@ -50,7 +55,7 @@ final class MirrorText {
                 + (mirror.sourceClusterId() == null ? "" : ", cluster " + mirror.sourceClusterId()));
         if (!mirror.includes().isEmpty()) {
             lines.add("patterns " + String.join(", ", mirror.includes())
-                    + (mirror.excludes().isEmpty() ? "" : " without " + String.join(", ", mirror.excludes())));
+                    + (mirror.excludes().isEmpty() ? "" : " excluding " + String.join(", ", mirror.excludes())));
         }
     }
 
@@ -108,9 +113,10 @@ final class MirrorText {
             for (var row : topic.partitions()) {
                 var gaps = row.gaps();
                 if (gaps != null) {
-                    sentences.add(topic.topic() + "-" + row.partition() + " misses " + gaps.offsets()
-                            + " offsets that the source removed before they were copied, in " + gaps.count()
-                            + (gaps.count() == 1 ? " gap: " : " gaps, the last: ") + gaps.from() + ".." + gaps.to());
+                    sentences.add(topic.topic() + "-" + row.partition() + " is missing "
+                            + Plural.of(gaps.offsets(), "offset") + " that the source deleted before replication, in "
+                            + Plural.of(gaps.count(), "gap") + (gaps.count() == 1 ? ": " : ", most recently: ")
+                            + gaps.from() + ".." + gaps.to());
                 }
             }
         }
@@ -123,7 +129,7 @@ final class MirrorText {
             for (var row : topic.partitions()) {
                 if (row.heldSince() != null) {
                     sentences.add(topic.topic() + "-" + row.partition()
-                            + " keeps records that the source removed: that keeps much less than this copy since "
+                            + " retains records that the source has deleted: the source has retained much less than the destination since "
                             + row.heldSince() + "; " + mirror.heldUntil(Objects.requireNonNull(row.heldSince())));
                 }
             }
@@ -132,12 +138,15 @@ final class MirrorText {
     }
 
     private void notSynced() {
+        Set<String> hidden = !all && Verdict.isSourceDown(mirror) ? OUTAGE : Set.of();
         some(mirror.notSynced().stream()
+                .filter(one -> !hidden.contains(one.reason()))
                 .map(one ->
                         "not synced: " + one.kind() + " " + one.name() + " " + one.text() + " (" + one.reason() + ")")
                 .toList());
         var more = new TreeMap<>(mirror.notSyncedCounts());
         mirror.notSynced().forEach(one -> more.computeIfPresent(one.reason(), (reason, count) -> count - 1));
+        more.keySet().removeAll(hidden);
         more.values().removeIf(count -> count <= 0);
         if (!more.isEmpty()) {
             lines.add("not synced: "

@@ -3,6 +3,7 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.plan.Texts;
@@ -94,10 +95,10 @@ public record PlanReport(
     @Override
     public String print() {
         if (topics.isEmpty()) {
-            return verb + " " + mirror + " would do nothing: all of its topics are stopped";
+            return verb + " " + mirror + " would change nothing: the mirror has no active topics";
         }
         var lines = new ArrayList<String>();
-        lines.add(verb + " " + mirror + " would make " + topics.size() + " topics of cluster "
+        lines.add(verb + " " + mirror + " would make " + Plural.of(topics.size(), "topic") + " from cluster "
                 + (sourceClusterId == null ? "(unknown)" : sourceClusterId) + " writable in cluster "
                 + destinationClusterId);
         lines.add("");
@@ -106,17 +107,18 @@ public record PlanReport(
         lines.add(transactions());
         lines.add(
                 blocked.isEmpty()
-                        ? "all partitions can open now"
-                        : "partitions that cannot open now; they do by themselves once that has passed:");
+                        ? "every partition has a leader and a running daemon"
+                        : "partitions that cannot become writable now; they will automatically once the cause is resolved:");
         blocked.forEach((reason, names) -> lines.add("  " + reason + ": " + Texts.some(names)));
         if (!groups.isEmpty()) {
-            lines.add("groups that are not where they are at the source:");
+            lines.add("consumer groups whose offsets are not synced:");
             groups.stream()
                     .limit(GROUPS_SHOWN)
                     .map(group -> "  " + group.name() + " " + group.text())
                     .forEach(lines::add);
             if (groups.size() > GROUPS_SHOWN) {
-                lines.add("  and " + (groups.size() - GROUPS_SHOWN) + " more, see describe --all");
+                lines.add("  and " + (groups.size() - GROUPS_SHOWN) + " more; run `mirrorctl describe " + mirror
+                        + " --all`");
             }
         }
         lines.add("");
@@ -127,36 +129,43 @@ public record PlanReport(
     private String missing() {
         var records = total.records();
         if (records == null) {
-            return "how many records of the source are not here is not known";
+            return "the number of unreplicated records is unknown";
         }
-        var amount = records + " records of the source are not here ("
+        var amount = "last reported lag: " + Plural.of(records, "record") + " not replicated ("
                 + (total.bytes() == null ? "" : "about " + Sizes.text(total.bytes()) + ", ")
                 + Durations.behind(total.behindMs()) + " behind)"
-                + (total.unknown() == 0 ? "" : ", not known of " + total.unknown() + " partitions");
+                + (total.unknown() == 0 ? "" : ", unknown for " + Plural.of(total.unknown(), "partition"));
         if (sourceAwaySince != null) {
-            return amount + ", as last known: it has not answered since " + sourceAwaySince + " and may hold more";
+            return amount + "; the source has not responded since " + sourceAwaySince + " and may have more";
         }
-        return amount + (verb.equals("promote") ? ": it would wait for them" : ": they would be lost");
+        if (records == 0) {
+            return amount;
+        }
+        return amount
+                + (verb.equals("promote")
+                        ? "; promote would wait for replication"
+                        : "; unreplicated records would be lost");
     }
 
     private String transactions() {
-        var unknown = transactionsUnknown == 0 ? "" : "; not known of " + transactionsUnknown + " partitions";
+        var unknown = transactionsUnknown == 0 ? "" : "; unknown for " + Plural.of(transactionsUnknown, "partition");
         return openTransactions.isEmpty()
                 ? "no open transaction was found" + unknown
-                : "transactions are open, and would end aborted, in " + Texts.some(openTransactions.keySet()) + unknown;
+                : "open transactions would be aborted in " + Texts.some(openTransactions.keySet()) + unknown;
     }
 
     private String written() {
         if (total.writtenPerSecond() == null) {
-            return "whether producers still write at the source is not known";
+            return "the recent write rate on the source is unknown";
         }
         Collection<String> busy = topics.stream()
                 .filter(topic -> topic.writtenPerSecond() != null && topic.writtenPerSecond() > 0)
                 .map(topic -> topic.topic() + " (" + topic.writtenPerSecond() + "/s)")
                 .toList();
         return busy.isEmpty()
-                ? "nobody wrote at the source in the last minutes"
-                : "producers wrote at the source in the last minutes, stop them first if you can: " + Texts.some(busy);
+                ? "the write rates reported for the source in the last few minutes round to 0 records/s; producers may still be running"
+                : "producers wrote to the source in the last few minutes; stop them first if possible: "
+                        + Texts.some(busy);
     }
 
     private String table() {
@@ -169,6 +178,6 @@ public record PlanReport(
                         Sizes.text(topic.bytes()),
                         Durations.behind(topic.behindMs()),
                         topic.writtenPerSecond() == null ? "-" : topic.writtenPerSecond()));
-        return table.isEmpty() ? "every topic is complete" : table.toString();
+        return table.isEmpty() ? "no topic had lag in the last reports" : table.toString();
     }
 }

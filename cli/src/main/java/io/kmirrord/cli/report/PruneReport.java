@@ -2,6 +2,7 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -56,7 +57,7 @@ public record PruneReport(String verb, String mirror, List<Row> salvages) implem
         var counts = salvages.stream()
                 .collect(Collectors.groupingBy(
                         Row::result, () -> new java.util.EnumMap<>(Result.class), Collectors.counting()));
-        return verb + " " + mirror + ": " + salvages.size() + " salvages, "
+        return verb + " " + mirror + ": " + Plural.of(salvages.size(), "salvage") + ", "
                 + counts.entrySet().stream()
                         .map(entry -> entry.getKey() + " " + entry.getValue())
                         .collect(Collectors.joining(", "));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import io.kmirrord.cli.io.Plural;
 import java.util.List;
 
 /**
@@ -12,7 +13,7 @@ public record SalvageExportReport(String mirror, String id, long records, long b
         implements Report {
     @Override
     public String print() {
-        return "exported salvage " + id + ", " + records + " records, " + bytes + " bytes, checked by CRC:"
-                + System.lineSeparator() + "  " + String.join(System.lineSeparator() + "  ", files);
+        return "exported salvage " + id + ", " + Plural.of(records, "record") + ", " + Plural.of(bytes, "byte")
+                + ", CRC verified:" + System.lineSeparator() + "  " + String.join(System.lineSeparator() + "  ", files);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import io.kmirrord.cli.io.Plural;
+
 /**
  * Output of export and import. Immutable.
  *
@@ -9,6 +11,6 @@ package io.kmirrord.cli.report;
 public record StateReport(String verb, String file, int records) implements Report {
     @Override
     public String print() {
-        return verb + " " + records + " records, " + file;
+        return verb + " " + Plural.of(records, "record") + ", " + file;
     }
 }

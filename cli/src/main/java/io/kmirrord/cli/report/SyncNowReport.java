@@ -43,7 +43,7 @@ public record SyncNowReport(
     public String summary() {
         var left = notSynced.values().stream().mapToInt(Integer::intValue).sum();
         return "sync " + mirror + ": " + message
-                + (left == 0 ? "" : "; " + left + " skipped: mirrorctl describe " + mirror);
+                + (left == 0 ? "" : "; " + left + " skipped; run `mirrorctl describe " + mirror + "` for the reasons");
     }
 
     @Override

@@ -57,14 +57,14 @@ record TopicLag(
             return "-";
         }
         if (records == 0) {
-            return "level";
+            return "caught up";
         }
         if (writtenPerSecond == null || copiedPerSecond == null) {
             return "-";
         }
         var gain = copiedPerSecond - writtenPerSecond;
         if (gain > 0) {
-            return "level in " + Durations.text(records * 1_000 / gain);
+            return "caught up in " + Durations.text(records * 1_000 / gain);
         }
         return gain == 0 ? "steady" : "growing by " + -gain + "/s";
     }

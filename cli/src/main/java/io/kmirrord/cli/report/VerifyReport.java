@@ -3,6 +3,7 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.progress.VerifiedPartition;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public record VerifyReport(
     public enum Verdict {
         EQUAL("equal", ExitCode.OK),
         DIFFERENT("DIFFERENT", ExitCode.DIFFERENCES),
-        INCOMPLETE("no difference, but not everything was compared", ExitCode.PARTIAL),
+        INCOMPLETE("no difference found, but not everything was compared", ExitCode.PARTIAL),
         UNDER_WAY("no difference so far", ExitCode.TIMEOUT);
 
         private final String text;
@@ -125,9 +126,12 @@ public record VerifyReport(
     }
 
     public String summary() {
-        var text = "verify " + mirror + ": " + verdict.text + "; " + compared + " of " + partitions
-                + " partitions compared, " + bytes + " bytes of the source";
-        return excusedByCompaction == 0 ? text : text + "; " + excusedByCompaction + " records excused by compaction";
+        var text =
+                "verify " + mirror + ": " + verdict.text + "; " + compared + " of " + Plural.of(partitions, "partition")
+                        + " compared, " + Plural.of(bytes, "byte") + " read from the source";
+        return excusedByCompaction == 0
+                ? text
+                : text + "; " + Plural.of(excusedByCompaction, "missing record") + " attributed to compaction";
     }
 
     @Override
@@ -145,7 +149,7 @@ public record VerifyReport(
             blocks.add(table.toString());
         }
         if (moreDifferences > 0) {
-            blocks.add(moreDifferences + " more differences are not listed");
+            blocks.add(Plural.of(moreDifferences, "more difference") + " not listed");
         }
         if (!notCompared.isEmpty()) {
             var table = new TextTable("TOPIC", "PARTITION", "COMPARED TO", "OF", "WHY NOT ALL");
@@ -154,14 +158,15 @@ public record VerifyReport(
                     row.partition(),
                     text(row.comparedTo()),
                     text(row.ofOffset()),
-                    row.reason() == null ? "not done yet" : row.reason()));
+                    row.reason() == null ? "in progress" : row.reason()));
             blocks.add(table.toString());
         }
         if (partitions == 0) {
-            blocks.add("No topic follows the source. Those that are STOPPED are not compared");
+            blocks.add("No selected topic is being mirrored. STOPPED topics are not compared.");
         }
         if (notCompared.stream().anyMatch(row -> !row.ended())) {
-            blocks.add("It goes on. See how far it is: mirrorctl verify " + mirror + " --status; end it: --stop");
+            blocks.add("Verification is not complete. Run `mirrorctl verify " + mirror
+                    + " --status` to see its progress, or use --stop to cancel it.");
         }
         return String.join(System.lineSeparator().repeat(2), blocks);
     }

@@ -102,7 +102,7 @@ public record SalvageExport(RecordKey.Salvage key, RecordValue.Salvage salvage) 
         if (crc.getValue() != expected.crc32c()) {
             throw CliError.SALVAGE_DAMAGED.with(
                     file(),
-                    "CRC32C " + Long.toHexString(crc.getValue()) + ", its manifest says "
+                    "CRC32C " + Long.toHexString(crc.getValue()) + ", its manifest specifies "
                             + Long.toHexString(expected.crc32c()));
         }
     }
@@ -111,7 +111,7 @@ public record SalvageExport(RecordKey.Salvage key, RecordValue.Salvage salvage) 
         try {
             return Files.newInputStream(file());
         } catch (NoSuchFileException e) {
-            throw CliError.SALVAGE_DAMAGED.with(file(), "it is gone, its manifest is still there");
+            throw CliError.SALVAGE_DAMAGED.with(file(), "the file is missing, but its manifest exists");
         }
     }
 
@@ -125,7 +125,7 @@ public record SalvageExport(RecordKey.Salvage key, RecordValue.Salvage salvage) 
         var baseOffset = fields.getLong();
         var length = fields.getInt();
         if (baseOffset < 0 || length <= 0) {
-            throw CliError.SALVAGE_DAMAGED.with(file(), "no batch at byte " + at);
+            throw CliError.SALVAGE_DAMAGED.with(file(), "no valid record batch at byte " + at);
         }
         var out = files.next(baseOffset, (long) BATCH_HEAD_BYTES + length);
         out.write(head);

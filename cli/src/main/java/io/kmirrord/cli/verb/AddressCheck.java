@@ -42,7 +42,13 @@ record AddressCheck(ClusterVerb verb) {
             return;
         }
         if (destination.read(AddressCheck::wasJustCreated)) {
-            new Waiter(destination, verb.context().clock(), FIRST_HEARTBEAT, true, verb::note, "nothing was changed")
+            new Waiter(
+                            destination,
+                            verb.context().clock(),
+                            FIRST_HEARTBEAT,
+                            true,
+                            verb.progress(""),
+                            "nothing was changed")
                     .until(() -> destination.read(StateView::heartbeats), heard -> !heard.isEmpty());
         }
         Heartbeats heartbeats = verb.heartbeats(destination);

@@ -27,26 +27,25 @@ import picocli.CommandLine.Option;
 @Command(
         name = "apply",
         description = {
-            "Creates the mirrors of a file, and changes settings and patterns of those that there are to what it says.",
-            "It never starts a topic, stops one or removes data, so it cannot undo a failover. Repeating it changes nothing.",
-            "With --dry-run the exit code is 10 if there is something to change, and 0 if not."
+            "Creates or updates mirrors from a YAML file.",
+            "Changes the settings and patterns of existing mirrors to match the file. It never starts or stops a topic or removes data, so it cannot undo a failover. The command is idempotent.",
+            "With --dry-run the exit code is 10 if there are changes, and 0 otherwise."
         })
 final class ApplyCommand extends ClusterVerb {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
             required = true,
-            description = "YAML, as mirrorctl export prints it; - is stdin.")
+            description = "Mirror definitions in the YAML format of mirrorctl export; - reads stdin.")
     private String file = "";
 
-    @Option(names = "--dry-run", description = "List what would be changed; write nothing.")
+    @Option(names = "--dry-run", description = "List the changes without applying them.")
     private boolean dryRun;
 
     @Option(
             names = "--prune",
             description =
-                    "Delete the mirrors that the file does not name, if nothing of them was ever started. Others are"
-                            + " listed and left as they are: a failback needs them.")
+                    "Delete mirrors that are not in the file and were never started. Other mirrors are listed and kept, because a failback needs them.")
     private boolean prune;
 
     @Override
@@ -109,9 +108,9 @@ final class ApplyCommand extends ClusterVerb {
                         other.mirror(),
                         Outcome.LEFT,
                         List.of(),
-                        List.of("left, though the file does not name it, since it has topics: "
-                                + Texts.some(other.topics().keySet()) + "; mirrorctl delete " + other.mirror()
-                                + " removes it once they are STOPPED")));
+                        List.of("not in the file, but kept because it has topics: "
+                                + Texts.some(other.topics().keySet()) + "; run `mirrorctl delete " + other.mirror()
+                                + "` once they are STOPPED")));
             }
         }
         return rows;

@@ -14,6 +14,7 @@ import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ChangeReport.Phase;
+import io.kmirrord.cli.report.HistoryReport;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -60,7 +61,9 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
 
     Waiter waiter(Destination destination) {
         return waiter(
-                destination, "it goes on without this command; mirrorctl describe " + mirror + " shows how far it is");
+                destination,
+                "the operation continues in the background; run `mirrorctl describe " + mirror
+                        + "` to see its progress");
     }
 
     /** @param goesOn said if the operator interrupts the wait */
@@ -70,7 +73,7 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
                 verb.context().clock(),
                 options.timeout(),
                 awaitsLeaders,
-                line -> verb.note(name + " " + mirror + ": " + line),
+                verb.progress(name + " " + mirror + ": "),
                 goesOn);
     }
 
@@ -81,7 +84,8 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
                 .filter(record -> record.key() instanceof RecordKey.Mirror)
                 .anyMatch(record -> !isNewest(view, (RecordValue.Mirror) Objects.requireNonNull(record.value()))));
         if (overtaken) {
-            throw destination.failed(CliError.OVERTAKEN.with(mirror), List.of(notDone("overtaken")));
+            throw destination.failed(
+                    CliError.OVERTAKEN.with(mirror), List.of(notDone("superseded by a concurrent command")));
         }
     }
 
@@ -139,7 +143,7 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
         try {
             record(destination, plan, report, details);
         } catch (CliException e) {
-            verb.note(name + " " + mirror + ": the history does not hold this result: " + e.getMessage());
+            verb.note(name + " " + mirror + ": failed to record this result in the history: " + e.getMessage());
         }
         return exitCode;
     }
@@ -154,6 +158,16 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
     /** Returns the record of an operation that was not done. */
     StateRecord notDone(String message) {
         return stamp.outcome(mirror, false, message, verb.context().clock().millis(), Map.of());
+    }
+
+    /** Records that the coordinator rejected the operation, if that is possible. Returns the error, to be thrown. */
+    CliException rejected(Destination destination, CliException error, String reason) {
+        Map<String, String> details = Map.of(
+                HistoryReport.REJECTED, Objects.requireNonNull(error.error()).number());
+        return destination.failed(
+                error,
+                List.of(stamp.outcome(
+                        mirror, false, reason, verb.context().clock().millis(), details)));
     }
 
     private ChangeReport report(Plan plan, Phase phase, List<PartitionResult> results, Map<String, String> details) {

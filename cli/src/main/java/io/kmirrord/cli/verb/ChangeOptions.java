@@ -7,17 +7,17 @@ import picocli.CommandLine.Option;
 
 /** Options of every verb that changes something. Filled by the parser. */
 final class ChangeOptions {
-    @Option(names = "--no-wait", description = "Return once the desired state is written.")
+    @Option(names = "--no-wait", description = "Return as soon as the desired state is written.")
     private boolean noWait;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to wait for the end, such as 500ms, 30s, 5m; default ${DEFAULT-VALUE}."
-                    + " What was begun goes on after that.")
+            description =
+                    "How long to wait for completion, such as 500ms, 30s or 5m; default ${DEFAULT-VALUE}. A change that has been written continues after the timeout.")
     private String timeout = "60s";
 
-    @Option(names = "--dry-run", description = "Say what would be done; write nothing.")
+    @Option(names = "--dry-run", description = "Show the changes without applying them.")
     private boolean dryRun;
 
     boolean waits() {

@@ -9,14 +9,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "check",
         description = {
-            "Has every daemon connect to the mirror's source, log in, and try each request that the mirror makes there.",
-            "Nothing is changed. The exit code is 7 where a daemon cannot use the source."
+            "Tests whether every daemon can use the source.",
+            "Each daemon connects to the source, authenticates, and tests the requests that the mirror sends. Nothing is changed. The exit code is 7 if a daemon cannot use the source."
         })
 final class CheckCommand extends MirrorVerb {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to wait for the answers, such as 30s, 5m; default ${DEFAULT-VALUE}.")
+            description = "How long to wait for the daemons, such as 30s or 5m; default ${DEFAULT-VALUE}.")
     private String timeout = "60s";
 
     @Override

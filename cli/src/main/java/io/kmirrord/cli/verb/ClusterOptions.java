@@ -25,31 +25,32 @@ public final class ClusterOptions {
     @Option(
             names = "--bootstrap-server",
             paramLabel = "H:P[,H:P]",
-            description = "Brokers of the destination; default $" + BOOTSTRAP_VARIABLE + ".")
+            description = "Bootstrap servers of the destination cluster; default $" + BOOTSTRAP_VARIABLE + ".")
     private Optional<String> bootstrap = Optional.empty();
 
     @Option(
             names = "--command-config",
             paramLabel = "FILE",
-            description = "Properties of Kafka's clients, such as security settings; default $" + CONFIG_VARIABLE + ".")
+            description = "Kafka client properties file, for example with security settings; default $"
+                    + CONFIG_VARIABLE + ".")
     private Optional<Path> commandConfig = Optional.empty();
 
     @Option(
             names = "--state-topic",
             paramLabel = "NAME",
-            description = "Default " + StateTopicConfig.DEFAULT_STATE_TOPIC + ".")
+            description = "Name of the state topic; default " + StateTopicConfig.DEFAULT_STATE_TOPIC + ".")
     private Optional<String> stateTopic = Optional.empty();
 
     @Option(
             names = "--progress-topic",
             paramLabel = "NAME",
-            description = "Default " + StateTopicConfig.DEFAULT_PROGRESS_TOPIC + ".")
+            description = "Name of the progress topic; default " + StateTopicConfig.DEFAULT_PROGRESS_TOPIC + ".")
     private Optional<String> progressTopic = Optional.empty();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "table, json or yaml; default table. Progress goes to stderr.")
+            description = "Output format: table, json or yaml; default table. Progress is written to stderr.")
     private Optional<OutputFormat> output = Optional.empty();
 
     /** Returns the options that were given here, as they are written. */

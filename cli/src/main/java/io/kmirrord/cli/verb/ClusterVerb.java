@@ -7,6 +7,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.cli.io.VersionProvider;
+import io.kmirrord.cli.progress.ProgressLines;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -73,7 +74,7 @@ abstract class ClusterVerb implements Callable<Integer> {
                 .read(StateView::heartbeats)
                 .forEach((node, heartbeat) -> idle.merge(heartbeat.problem(), node, Math::min));
         idle.remove("");
-        idle.forEach((problem, node) -> note("the daemon beside node " + node + " does nothing: " + problem));
+        idle.forEach((problem, node) -> note("the daemon on node " + node + " is inactive: " + problem));
     }
 
     /**
@@ -92,8 +93,9 @@ abstract class ClusterVerb implements Callable<Integer> {
             throw CliError.LEADERLESS.with(mirror.get(), StatePartitions.of(mirror.get()), config.stateTopic());
         }
         if (!unreadable.isEmpty()) {
-            note("partitions " + unreadable + " of topic " + config.stateTopic()
-                    + " have no leader: what is recorded there is not known");
+            note("topic " + config.stateTopic() + " has no leader for "
+                    + (unreadable.size() == 1 ? "partition " + unreadable.first() : "partitions " + unreadable)
+                    + ": the affected state is unknown");
         }
         noteIdleDaemons(destination);
         return destination;
@@ -114,6 +116,12 @@ abstract class ClusterVerb implements Callable<Integer> {
 
     final void note(String line) {
         context().console().note(line);
+    }
+
+    /** Returns a printer of progress lines, each of which starts with the prefix. */
+    final ProgressLines progress(String prefix) {
+        return new ProgressLines(
+                line -> note(prefix + line), context().console().isTerminal(), System::nanoTime);
     }
 
     /** Prints a result; returns its exit code. */

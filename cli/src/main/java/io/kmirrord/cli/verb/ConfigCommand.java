@@ -16,45 +16,52 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "config",
-        description = "Shows the settings and patterns of a mirror, or changes them; all are checked together.")
+        description = {
+            "Shows or changes the settings and patterns of a mirror.",
+            "All changes are validated together: if one is invalid, none is applied."
+        })
 final class ConfigCommand extends MirrorVerb {
-    @Option(names = "--set", paramLabel = "KEY=VALUE", completionCandidates = Keys.class, description = "A setting.")
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            completionCandidates = Keys.class,
+            description = "Set a mirror setting. Can be repeated.")
     private List<String> set = List.of();
 
     @Option(
             names = "--unset",
             paramLabel = "KEY",
             completionCandidates = Keys.class,
-            description = "Back to the default.")
+            description = "Reset a setting to its default. Can be repeated.")
     private List<String> unset = List.of();
 
     @Option(
             names = "--add-topics",
             paramLabel = "PATTERN",
             split = ",",
-            description = "Topic names and RE2 patterns of whole names, comma-separated, for start to take by default.")
+            description =
+                    "Add comma-separated topic names or RE2 patterns (matching the whole name) to those that start uses by default.")
     private List<String> addTopics = List.of();
 
     @Option(
             names = "--remove-topics",
             paramLabel = "PATTERN",
             split = ",",
-            description = "Patterns, as they are shown, that it means no more. Started topics stay as they are.")
+            description = "Remove topic patterns, spelled as config shows them. Started topics are not affected.")
     private List<String> removeTopics = List.of();
 
     @Option(
             names = "--add-exclude",
             paramLabel = "PATTERN",
             split = ",",
-            description =
-                    "Topic names and RE2 patterns that are not started from now on. Started topics stay as they are.")
+            description = "Exclude topic names or RE2 patterns from future starts. Started topics are not affected.")
     private List<String> addExcludes = List.of();
 
     @Option(
             names = "--remove-exclude",
             paramLabel = "PATTERN",
             split = ",",
-            description = "Excludes, as they are shown, that hold no more.")
+            description = "Remove exclude patterns, spelled as config shows them.")
     private List<String> removeExcludes = List.of();
 
     @Mixin

@@ -53,14 +53,16 @@ record CoordinatorAnswer(
         if (problem.isEmpty() && awaySinceMs.isPresent()) {
             return CliError.SOURCE_UNREACHABLE.with(
                     mirror,
-                    "no answer since " + Durations.utc(awaySinceMs.getAsLong()) + "; the request to " + name
-                            + " stands until " + Durations.utc(expiresMs));
+                    "no response since " + Durations.utc(awaySinceMs.getAsLong()) + "; the " + name
+                            + " request is pending until " + Durations.utc(expiresMs));
         }
         return CliError.NO_ANSWER.with(
                 name,
                 mirror,
                 Durations.text(timeout.toMillis()),
-                problem.isEmpty() ? "the daemon beside node " + node + " lives, but is not done with it" : problem,
+                problem.isEmpty()
+                        ? "the daemon on node " + node + " is running but has not completed the request"
+                        : problem,
                 Durations.utc(expiresMs));
     }
 }

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = {
-            "Defines a mirror of a source cluster. Replication does not start until you run start.",
-            "The first mirror also creates the state topic."
+            "Defines a mirror of a source cluster.",
+            "Replication does not start until you run start. The first mirror also creates the state topic."
         })
 final class CreateCommand extends ClusterVerb {
     @Parameters(paramLabel = "MIRROR", description = "Mirror name: 1 to 100 of the characters a-z A-Z 0-9 . _ -")
@@ -83,7 +83,6 @@ final class CreateCommand extends ClusterVerb {
                 destination.readToEnd(view -> create.decide(view, stamp));
                 var report = new SourceCheckRequest(this, change.timeout())
                         .run(destination, create.check(), stamp.operationId());
-                note(report.summary());
                 if (!report.isOk() && !change.dryRun()) {
                     note("create " + mirror
                             + ": nothing was created, because at least one daemon failed the source check");
@@ -92,6 +91,7 @@ final class CreateCommand extends ClusterVerb {
                     print(report);
                     return change.dryRun() ? report.exitCode() : ExitCode.REFUSED;
                 }
+                note(report.summary());
             }
             new AddressCheck(this).run(destination, List.of(view -> create.decide(view, stamp)));
             return carried.run(destination, view -> create.decide(view, stamp));

@@ -9,7 +9,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "delete",
         description = {
-            "Deletes a mirror whose topics are all STOPPED. The topics and their data are kept.",
+            "Deletes a mirror whose topics are all STOPPED.",
+            "The topics and their data are kept.",
             "On a terminal, prompts for confirmation unless --yes is given."
         })
 final class DeleteCommand extends MirrorVerb {

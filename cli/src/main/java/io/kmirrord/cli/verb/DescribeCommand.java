@@ -13,21 +13,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "describe",
         description = {
-            "Says whether mirrors are healthy, and if not, what is wrong and what to do.",
-            "With --all, --topics or --failed it lists partitions with state, offsets and leader. Offsets are as the daemons last"
-                    + " reported them."
+            "Shows the health of mirrors, with problems and remedies.",
+            "With --all, --topics or --failed it lists partitions with their state, offsets and leader. Offsets are those that the daemons last reported."
         })
 final class DescribeCommand extends ClusterVerb {
-    @Parameters(paramLabel = "MIRROR", arity = "0..1", description = "Default all.")
+    @Parameters(paramLabel = "MIRROR", arity = "0..1", description = "Name of the mirror; default all mirrors.")
     private Optional<String> mirror = Optional.empty();
 
     @Mixin
     private TopicOptions topics = new TopicOptions();
 
-    @Option(names = "--all", description = "Also what is as it should be.")
+    @Option(names = "--all", description = "Also list healthy partitions and daemons, and do not shorten lists.")
     private boolean all;
 
-    @Option(names = "--failed", description = "Only FAILED partitions, and topics that were deleted.")
+    @Option(names = "--failed", description = "List only FAILED partitions and deleted topics.")
     private boolean failed;
 
     @Override

@@ -21,10 +21,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "diff",
         description = {
-            "Shows what is on one side only or differs: topics of the mirror, their configs, offsets of groups in them, client"
-                    + " quotas, and names and mechanisms of SCRAM users.",
-            "The mirror's coordinator reads both sides; nothing is changed. The exit code is 10 where there are"
-                    + " differences, 7 where something could not be read, and 0 where all that differs is intended."
+            "Compares the metadata of the source and the destination.",
+            "Covers the topics of the mirror, their configs and consumer group offsets, ACLs, client quotas, and the names and mechanisms of SCRAM users. The mirror's coordinator reads both clusters; nothing is changed.",
+            "The exit code is 0 if there are no differences or only intended ones, 10 if there are others, and 7 if something could not be read."
         })
 final class DiffCommand extends MirrorVerb {
     private static final String VERB = "diff";
@@ -37,13 +36,13 @@ final class DiffCommand extends MirrorVerb {
             paramLabel = "SUBJECT",
             split = ",",
             description =
-                    "What to compare: topics, configs, groups, acls, quotas, users; comma-separated, default all.")
+                    "Comma-separated subjects to compare: topics, configs, groups, acls, quotas, users; default all.")
     private List<Subject> only = List.of(Subject.values());
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to wait for the answer, such as 30s, 5m; default ${DEFAULT-VALUE}.")
+            description = "How long to wait for the result, such as 30s or 5m; default ${DEFAULT-VALUE}.")
     private String timeout = "60s";
 
     @Override
@@ -56,7 +55,7 @@ final class DiffCommand extends MirrorVerb {
             var plan = new DiffPlan(mirror, patterns, subjects, daemonsNowMs(destination) + wait.toMillis());
             var decision = destination.readToEnd(view -> plan.decide(view, stamp));
             destination.write(decision.records());
-            var waiter = new Waiter(destination, context().clock(), wait, true, this::note, "nothing was changed");
+            var waiter = new Waiter(destination, context().clock(), wait, true, progress(""), "nothing was changed");
             var outcome = new CoordinatorAnswer(this, VERB, message -> List.of(), wait)
                     .await(destination, waiter, decision.request(), plan.expiresMs());
             // As large as a record may be, and of no use to anybody else.

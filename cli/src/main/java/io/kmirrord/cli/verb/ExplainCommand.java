@@ -16,11 +16,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explain",
         description = {
-            "Says all that is known of a topic, a partition or a group: its state, since when and why, and what to do.",
-            "Of a topic that is not mirrored it says by which pattern, and which command changes that."
+            "Explains the state of a topic, partition or consumer group.",
+            "Shows the state, when it was entered, the reason, and what to do. For a topic that is not mirrored, it shows the pattern responsible and the command that changes it. For a consumer group, it shows which mirror syncs its offsets, or why they are skipped."
         })
 final class ExplainCommand extends ClusterVerb {
-    @Parameters(paramLabel = "NAME", description = "A topic, a partition such as orders-3, or a group.")
+    @Parameters(paramLabel = "NAME", description = "A topic, a partition such as orders-3, or a consumer group.")
     private String name = "";
 
     @Override
@@ -28,7 +28,11 @@ final class ExplainCommand extends ClusterVerb {
         try (var destination = openReadable(Optional.empty())) {
             var mirrors =
                     Snapshot.of(destination, Optional.empty(), Patterns.parse(List.of()), heartbeats(destination));
-            var explanation = Explanation.of(name, mirrors, destination.read(ExplainCommand::definitions));
+            var explanation = Explanation.of(
+                    name,
+                    mirrors,
+                    destination.read(ExplainCommand::definitions),
+                    destination.committedPartitions(name));
             print(explanation);
             destination.warnings().forEach(warning -> note("warning: " + warning));
             return ExitCode.OK;

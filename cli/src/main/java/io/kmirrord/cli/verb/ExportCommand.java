@@ -14,11 +14,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Prints the source, patterns and settings of mirrors as YAML for mirrorctl apply.",
-            "It holds no secrets. States of topics are not in it: mirrorctl state export saves these."
+            "Prints mirror definitions as YAML for mirrorctl apply.",
+            "The output contains the source, patterns and settings of each mirror, and no secrets. To save the state of topics, use mirrorctl state export."
         })
 final class ExportCommand extends ClusterVerb {
-    @Parameters(paramLabel = "MIRROR", arity = "0..*", description = "Default all.")
+    @Parameters(paramLabel = "MIRROR", arity = "0..*", description = "Names of the mirrors; default all mirrors.")
     private List<String> mirrors = List.of();
 
     @Override

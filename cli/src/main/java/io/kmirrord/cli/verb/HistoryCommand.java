@@ -11,18 +11,26 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "history",
         description = {
-            "Shows who changed what, when, and what came of it: the newest first.",
-            "For a stop it shows the records that were lost and the transactions that were aborted. Names are as the clients gave"
-                    + " them; the authorizer log of the brokers proves who wrote to the state topic."
+            "Shows past operations and their results, newest first.",
+            "A start or promote that the coordinator rejected is marked REJECTED; other unsuccessful operations are marked NOT COMPLETED. For a stop, it shows the last known number of unreplicated records and the aborted transactions.",
+            "User and host names are reported by the clients. For an audit, use the authorizer log of the brokers."
         })
 final class HistoryCommand extends ClusterVerb {
-    @Parameters(paramLabel = "MIRROR", arity = "0..1", description = "Also one that was deleted; default all.")
+    @Parameters(
+            paramLabel = "MIRROR",
+            arity = "0..1",
+            description = "Name of an existing or deleted mirror; default all mirrors.")
     private Optional<String> mirror = Optional.empty();
 
-    @Option(names = "--last", paramLabel = "NUMBER", description = "How many operations; default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--last",
+            paramLabel = "NUMBER",
+            description = "Number of operations to show; default ${DEFAULT-VALUE}.")
     private int last = 20;
 
-    @Option(names = "--details", description = "Where each partition ended, and what was cut.")
+    @Option(
+            names = "--details",
+            description = "Also show the offset at which each partition stopped, and the truncated ranges.")
     private boolean details;
 
     @Override

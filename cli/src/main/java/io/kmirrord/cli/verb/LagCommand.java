@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "lag",
         description = {
-            "Shows how far the copy is behind in records, bytes and time, and whether it catches up.",
-            "Bytes are reckoned by the mean size of the records of the last hour, rates and trend by the last minutes."
+            "Shows the replication lag in records, bytes and time.",
+            "Bytes are estimated from the mean record size of the last hour. Rates and the trend cover the last few minutes."
         })
 final class LagCommand extends MirrorVerb {
     /** Nobody opens it: to wait for it is to pause. */
@@ -30,7 +30,7 @@ final class LagCommand extends MirrorVerb {
             paramLabel = "DURATION",
             arity = "0..1",
             fallbackValue = "5s",
-            description = "Show it again after each DURATION, 5s unless given, until Ctrl-C.")
+            description = "Refresh every DURATION (default 5s) until interrupted with Ctrl-C.")
     private Optional<String> watch = Optional.empty();
 
     @Override

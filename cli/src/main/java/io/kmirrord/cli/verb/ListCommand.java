@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "list",
-        description = "Lists the mirrors: how far they are behind, and the number of partitions in each state.")
+        description = {"Lists mirrors with their lag and partition states."})
 final class ListCommand extends ClusterVerb {
     @Override
     int run() {

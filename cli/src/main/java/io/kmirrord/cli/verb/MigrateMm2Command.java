@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "migrate-mm2",
         description = {
+            "Converts a MirrorMaker 2 configuration to mirror definitions.",
             "Prints mirrors for mirrorctl apply that do what a properties file of MirrorMaker 2 says, with what becomes of"
                     + " each property; and on stderr the source profile for the daemons' hosts.",
             "It reads the file and nothing else. Passwords are not printed."

@@ -5,6 +5,6 @@ import picocli.CommandLine.Parameters;
 
 /** A verb on one mirror. */
 abstract class MirrorVerb extends ClusterVerb {
-    @Parameters(index = "0", paramLabel = "MIRROR")
+    @Parameters(index = "0", paramLabel = "MIRROR", description = "Name of the mirror.")
     String mirror = "";
 }

@@ -23,9 +23,8 @@ final class PlanCommand extends MirrorVerb {
         return Verbs.named(
                 new PlanCommand(verb),
                 verb.toString(),
-                "Shows what a " + verb + " would leave behind if it were done now; changes nothing.",
-                "Records, bytes and time that are not copied yet, open transactions, partitions that cannot open, groups"
-                        + " that are elsewhere, and topics that are still written to at the source.");
+                "Previews the effect of " + verb + " without changing anything.",
+                "Shows the records, bytes and time not yet replicated, open transactions, partitions that cannot become writable, consumer groups whose offsets are not synced, and topics with recent writes on the source.");
     }
 
     @Override

@@ -15,8 +15,11 @@ import picocli.CommandLine.Model.CommandSpec;
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "Exit codes: 0 all done, 2 usage, 3 refused, 4 permission, 5 unreachable,",
-            "6 timeout, 7 partial (list on stdout), 8 behind the source, 10 differences."
+            "Run `mirrorctl COMMAND --help` for the options and examples of a command.",
+            "",
+            "Exit codes: 0 success, 1 internal error, 2 usage error, 3 rejected,",
+            "4 permission denied, 5 unreachable, 6 timeout, 7 partial result (details on",
+            "stdout), 8 not caught up with the source, 10 differences found."
         })
 public final class Program {
     private final Context context;

@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "promote",
         description = {
-            "Waits until the replication lag is zero, syncs group offsets a final time, then makes the topics writable.",
+            "Waits for zero lag, then makes the topics writable.",
+            "Use it for a planned switchover. Consumer group offsets are synced a final time before replication stops.",
             "Stop the producers on the source first. If the lag is not zero when --timeout expires, the command reports"
                     + " the active producers, replication continues, and the exit code is 8.",
             "The stop that follows has its own --timeout. On a terminal, prompts for confirmation unless --yes is given."
@@ -102,6 +103,6 @@ final class PromoteCommand extends MirrorVerb {
                         mirror,
                         outcome.message())
                 : CliError.REFUSED_BY_DAEMON.with("promote", mirror, outcome.message(), "");
-        throw destination.failed(failure, List.of(carried.notDone(outcome.message())));
+        throw carried.rejected(destination, failure, outcome.message());
     }
 }

@@ -13,14 +13,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Copies a salvage to files that kafka-dump-log.sh reads, and checks it against its manifest.",
-            "It is to be run on the host where the salvage lies, by a user who may read it."
+            "Exports a salvage as files that kafka-dump-log.sh can read.",
+            "The data is checked against its manifest. Run the command on the host that stores the salvage, as a user with read permission for the file."
         })
 final class SalvageExportCommand extends MirrorVerb {
-    @Parameters(index = "1", paramLabel = "ID", description = "As salvage list shows it.")
+    @Parameters(index = "1", paramLabel = "ID", description = "Salvage ID, as shown by salvage list.")
     private String id = "";
 
-    @Option(names = "--to", paramLabel = "DIR", required = true, description = "Made if it is not there.")
+    @Option(
+            names = "--to",
+            paramLabel = "DIR",
+            required = true,
+            description = "Output directory; created if it does not exist.")
     private Path dir = Path.of("");
 
     @Override

@@ -14,11 +14,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "list",
         description = {
-            "Lists what was saved before cuts, of deleted mirrors too.",
-            "It is read off the state topic, so the hosts where the files lie need not be up."
+            "Lists salvages, including those of deleted mirrors.",
+            "The list is read from the state topic, so the hosts that store the files need not be running."
         })
 final class SalvageListCommand extends ClusterVerb {
-    @Parameters(paramLabel = "MIRROR", arity = "0..1", description = "Default all.")
+    @Parameters(paramLabel = "MIRROR", arity = "0..1", description = "Name of the mirror; default all mirrors.")
     private Optional<String> mirror = Optional.empty();
 
     @Mixin

@@ -6,6 +6,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.PrunePlan;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.progress.ProgressLines;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.PruneReport;
 import io.kmirrord.cli.report.PruneReport.Result;
@@ -27,8 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "prune",
         description = {
-            "Deletes salvages for good, on the hosts where they lie.",
-            "Each is deleted by the daemon of its node; one that is down does it if it comes up before the request ends."
+            "Permanently deletes salvages.",
+            "Each salvage is deleted by the daemon on its node. A daemon that is down deletes it if it restarts before the request expires."
         })
 final class SalvagePruneCommand extends MirrorVerb {
     private static final String VERB = "salvage prune";
@@ -37,13 +38,17 @@ final class SalvagePruneCommand extends MirrorVerb {
 
     private static final long WATCHED_MS = 60_000;
 
-    @Parameters(index = "1..*", paramLabel = "ID", arity = "0..*", description = "As salvage list shows them.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "ID",
+            arity = "0..*",
+            description = "Salvage IDs, as shown by salvage list.")
     private List<String> ids = List.of();
 
     @Option(
             names = "--older-than",
             paramLabel = "DURATION",
-            description = "All of the mirror that were saved longer ago, such as 30d, 12h.")
+            description = "Delete all salvages of the mirror that are older than this, such as 30d or 12h.")
     private Optional<String> olderThan = Optional.empty();
 
     @Mixin
@@ -81,7 +86,7 @@ final class SalvagePruneCommand extends MirrorVerb {
             throw CliError.NOTHING_TO_PRUNE.with(mirror);
         }
         if (!ids.isEmpty() && olderThan.isPresent()) {
-            throw CliError.CONTRADICTION.with("--older-than", "ids");
+            throw CliError.CONTRADICTION.with("--older-than", "salvage IDs");
         }
     }
 
@@ -100,11 +105,12 @@ final class SalvagePruneCommand extends MirrorVerb {
     private record Answer(Result result, Map<String, String> problems, String reason) {}
 
     private PruneReport await(Destination destination, PrunePlan.Decision decision) {
+        ProgressLines progress = progress(VERB + " " + mirror + ": ");
         var waiter = new Waiter(
-                destination, context().clock(), change.timeout(), true, this::note, "the daemons go on deleting");
+                destination, context().clock(), change.timeout(), true, progress, "the daemons continue deleting");
         return report(decision, (key, request) -> {
             var node = request.nodeId();
-            note(VERB + " " + mirror + ": waiting for the daemon beside node " + node);
+            progress.update("waiting for the daemon on node " + node);
             var outcome = waiter.outcome(key);
             if (outcome.isEmpty()) {
                 var problem = heartbeats(destination).problem(node);
@@ -112,9 +118,9 @@ final class SalvagePruneCommand extends MirrorVerb {
                         Result.NO_ANSWER,
                         Map.of(),
                         (problem.isEmpty()
-                                        ? "the daemon beside node " + node + " lives, but is not done with it"
+                                        ? "the daemon on node " + node + " is running but has not completed the request"
                                         : problem)
-                                + "; the request stands until "
+                                + "; the request is pending until "
                                 + Durations.utc(request.expiresMs()));
             }
             destination.write(List.of(new StateRecord(key, null)));

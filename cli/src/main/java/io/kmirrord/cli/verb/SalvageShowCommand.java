@@ -7,9 +7,11 @@ import io.kmirrord.statemachine.view.RecordKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "show", description = "Shows all that is known of a salvage, and where it lies.")
+@Command(
+        name = "show",
+        description = {"Shows the details and location of a salvage."})
 final class SalvageShowCommand extends MirrorVerb {
-    @Parameters(index = "1", paramLabel = "ID", description = "As salvage list shows it.")
+    @Parameters(index = "1", paramLabel = "ID", description = "Salvage ID, as shown by salvage list.")
     private String id = "";
 
     @Override

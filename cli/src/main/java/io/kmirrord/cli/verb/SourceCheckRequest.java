@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.CheckReport;
@@ -29,8 +30,10 @@ record SourceCheckRequest(ClusterVerb verb, Duration timeout) {
         destination.write(requests.entrySet().stream()
                 .map(one -> new StateRecord(one.getValue(), plan.request(one.getKey(), expiresMs)))
                 .toList());
-        verb.note("check " + plan.mirror() + ": waiting for the daemons beside nodes " + requests.keySet());
-        var waiter = new Waiter(destination, verb.context().clock(), timeout, true, verb::note, "nothing was changed");
+        verb.note("check " + plan.mirror() + ": waiting for " + Plural.of(requests.size(), "daemon") + ", node IDs "
+                + requests.keySet());
+        var waiter = new Waiter(
+                destination, verb.context().clock(), timeout, true, verb.progress(""), "nothing was changed");
         var rows = new ArrayList<CheckReport.Row>();
         var over = new ArrayList<StateRecord>();
         requests.forEach((node, request) -> {
@@ -54,9 +57,10 @@ record SourceCheckRequest(ClusterVerb verb, Duration timeout) {
                 node,
                 host,
                 false,
-                "no answer: " + (problem.isEmpty() ? "its daemon lives, and is not done with it" : problem),
+                "no response: "
+                        + (problem.isEmpty() ? "the daemon is running but has not completed the check" : problem),
                 problem.isEmpty()
-                        ? "check again with a longer --timeout; daemons of earlier releases never answer"
-                        : "start the daemon there");
+                        ? "retry with a longer --timeout; daemons of earlier releases do not support this check"
+                        : "start the daemon on node " + node + ", or check its log if it is running");
     }
 }

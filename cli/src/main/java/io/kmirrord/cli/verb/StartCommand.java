@@ -28,8 +28,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "start",
         description = {
-            "Makes topics of the source mirror topics, and adds the patterns to the mirror.",
-            "With a consent it also lets started topics go on that FAILED for want of it; name them with --topics."
+            "Starts replicating topics from the source.",
+            "The patterns given with --topics are added to the mirror.",
+            "With --overwrite-local or --confirm-cut, it also retries started topics that FAILED because they needed that confirmation; select them with --topics."
         })
 final class StartCommand extends MirrorVerb {
     /** A request may wait that long for a daemon, even if the command does not. */
@@ -48,30 +49,30 @@ final class StartCommand extends MirrorVerb {
             names = "--exclude",
             paramLabel = "PATTERN",
             split = ",",
-            description = "Topics that are never mirrored, stronger than --topics.")
+            description = "Topic names or RE2 patterns that are never mirrored; takes precedence over --topics.")
     private List<String> excludes = List.of();
 
     @Option(
             names = "--overwrite-local",
-            description = "Agree that a log which holds records of its own is emptied and copied anew.")
+            description =
+                    "Allow a destination log that contains its own records to be emptied and replicated from scratch.")
     private boolean overwriteLocal;
 
-    @Option(names = "--confirm-cut", description = "Agree to a cut above max.cut.records or max.cut.bytes.")
+    @Option(names = "--confirm-cut", description = "Allow a truncation larger than max.cut.records or max.cut.bytes.")
     private boolean confirmCut;
 
     @Option(
             names = "--confirm-loss",
             paramLabel = "RECORDS",
             description =
-                    "Agree that up to so many records which were written here are cut, and saved first; a refused start and"
-                            + " --dry-run name the number.")
+                    "Allow up to this many records that were written on the destination to be salvaged and then truncated. A rejected start and --dry-run report the number.")
     private long confirmedLoss;
 
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = "Where copies of topics that are not here yet begin: earliest, latest, or a time in the form"
-                    + " 2026-12-24T06:00Z; default ${DEFAULT-VALUE}. Older records stay at the source alone.")
+            description =
+                    "Where replication starts for topics that do not exist on the destination yet: earliest, latest, or a time such as 2026-12-24T06:00Z; default ${DEFAULT-VALUE}. Older records are not replicated.")
     private String from = "earliest";
 
     @Mixin
@@ -89,8 +90,8 @@ final class StartCommand extends MirrorVerb {
         return Verbs.named(
                 new StartCommand(true),
                 "failback",
-                "Shows what the start of a failback would remove from the old source; changes nothing.",
-                "Name the old source as the destination, and the mirror there that reads from the present cluster.");
+                "Previews what a failback would truncate on the former source.",
+                "Nothing is changed. Connect to the former source as the destination, and name its mirror that reads from the active cluster.");
     }
 
     @Override
@@ -193,9 +194,8 @@ final class StartCommand extends MirrorVerb {
             var refusal = LOCAL_RECORDS.equals(outcome.details().get("code"))
                     ? CliError.LOCAL_RECORDS.with(mirror, outcome.message(), details)
                     : CliError.REFUSED_BY_DAEMON.with("start", mirror, outcome.message(), details);
-            throw destination.failed(refusal, List.of(carried.notDone(outcome.message())));
+            throw carried.rejected(destination, refusal, outcome.message());
         }
-        note("start " + mirror + ": " + outcome.message());
         return outcome;
     }
 

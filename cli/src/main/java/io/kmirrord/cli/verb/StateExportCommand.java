@@ -3,6 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.report.StateReport;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -15,11 +16,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Writes everything that the state topic holds, as JSON lines.",
-            "It holds no secrets, but names of topics, hosts and users."
+            "Writes the contents of the state topic as JSON lines.",
+            "The export contains topic, host and user names, but no secrets."
         })
 final class StateExportCommand extends ClusterVerb {
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "Written anew; default stdout.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description = "Output file, overwritten if it exists; default stdout.")
     private Optional<Path> file = Optional.empty();
 
     @Override
@@ -28,7 +32,7 @@ final class StateExportCommand extends ClusterVerb {
             var nowMs = context().clock().millis();
             if (file.isEmpty()) {
                 var records = destination.exportTo(context().console().out(), nowMs);
-                note("exported " + records + " records");
+                note("exported " + Plural.of(records, "record"));
                 return ExitCode.OK;
             }
             try (var out = Files.newBufferedWriter(file.get())) {

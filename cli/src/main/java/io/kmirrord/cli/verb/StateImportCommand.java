@@ -14,23 +14,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Writes an export into an empty state topic, which it creates if there is none.",
-            "Stop the daemons first: they act on what is imported."
+            "Restores an export into an empty state topic.",
+            "Creates the state topic if it does not exist. Stop the daemons first, because they act on the imported records."
         })
 final class StateImportCommand extends ClusterVerb {
-    @Parameters(paramLabel = "FILE")
+    @Parameters(paramLabel = "FILE", description = "A file written by state export.")
     private Path file = Path.of("");
 
     @Option(
             names = "--force",
-            description = "Also into a topic that is not empty, where of each key the newest wins, and from another"
-                    + " cluster.")
+            description =
+                    "Allow a state topic that is not empty (the newest record of each key wins), and an export from another cluster.")
     private boolean force;
 
     @Override
     int run() {
         if (!Files.isRegularFile(file)) {
-            throw CliError.BAD_FILE.with(file, "there is no such file");
+            throw CliError.BAD_FILE.with(file, "no such file");
         }
         try (var in = Files.newBufferedReader(file);
                 var destination = open(true)) {

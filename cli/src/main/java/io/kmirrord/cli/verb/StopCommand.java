@@ -3,6 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Plan;
@@ -48,7 +49,8 @@ class StopCommand extends DesiredStateCommand {
                 this,
                 verb.toString(),
                 destination,
-                "stops replication of " + names.size() + " topics and makes them writable on the destination: "
+                "stops replication of " + Plural.of(names.size(), "topic and makes it", "topics and makes them")
+                        + " writable on the destination: "
                         + Texts.some(names) + "; "
                         + loss(destination.progressAtHand(mirror).values(), Set.copyOf(names)));
     }
@@ -66,7 +68,7 @@ class StopCommand extends DesiredStateCommand {
                 .mapToLong(report -> Math.max(0, report.sourceEnd() - report.localEnd()))
                 .sum();
         var oldestMs = known.stream().mapToLong(PartitionProgress::atMs).min().orElse(0);
-        return records + " records have not been replicated, as last reported for " + known.size() + " partitions at "
-                + Durations.utc(oldestMs);
+        return Plural.of(records, "record has", "records have") + " not been replicated, as last reported for "
+                + Plural.of(known.size(), "partition") + " at " + Durations.utc(oldestMs);
     }
 }

@@ -12,9 +12,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "sync",
         description = {
-            "Looks for topics and partitions that are new at the source, and syncs what goes with the data, at once.",
-            "New topics are started; it does not wait until they are copied. Skipped items are counted by subject:"
-                    + " describe shows the reason for each. If the source does not answer, the exit code is 7."
+            "Runs topic discovery and metadata sync immediately.",
+            "Discovers new topics and partitions on the source, and syncs the metadata that the mirror is configured to sync. New topics are started, but the command does not wait for their replication.",
+            "Skipped items are counted by subject; describe shows the reasons. The exit code is 7 if the source does not respond. --dry-run and --no-wait are not supported."
         })
 final class SyncCommand extends MirrorVerb {
     @Mixin

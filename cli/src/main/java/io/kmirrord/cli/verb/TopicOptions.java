@@ -12,7 +12,8 @@ final class TopicOptions {
             names = "--topics",
             paramLabel = "PATTERN",
             split = ",",
-            description = "Topic names and RE2 patterns of whole names, comma-separated; default all of the mirror.")
+            description =
+                    "Comma-separated topic names or RE2 patterns (matching the whole name); default all topics of the mirror.")
     private List<String> topics = List.of();
 
     TopicPatterns patterns() {

@@ -13,7 +13,7 @@ public final class Verbs {
 
     @Command(
             name = "state",
-            description = "Saves and restores what the state topic holds.",
+            description = "Backs up and restores the state topic.",
             mixinStandardHelpOptions = true,
             versionProvider = VersionProvider.class,
             synopsisSubcommandLabel = "COMMAND")
@@ -21,7 +21,7 @@ public final class Verbs {
 
     @Command(
             name = "plan",
-            description = "Shows what a failover, a planned switch or a failback would cost if it were done now.",
+            description = "Previews a failover, a planned switchover or a failback.",
             mixinStandardHelpOptions = true,
             versionProvider = VersionProvider.class,
             synopsisSubcommandLabel = "COMMAND")
@@ -29,7 +29,7 @@ public final class Verbs {
 
     @Command(
             name = "salvage",
-            description = "What was saved before cuts: the records that a start or a recovery removed from a log.",
+            description = "Manages the records that were saved before a truncation.",
             mixinStandardHelpOptions = true,
             versionProvider = VersionProvider.class,
             synopsisSubcommandLabel = "COMMAND")
@@ -90,23 +90,27 @@ public final class Verbs {
         root.addSubcommand(named(
                         new StopCommand(DesiredStateVerb.STOP),
                         "stop",
-                        "Ends mirroring and makes the topics writable, with or without the source.",
-                        "On a terminal it asks first; a script gives --yes."))
+                        "Stops mirroring permanently and makes the topics writable.",
+                        "The source is not needed. Records that have not been replicated stay only on the source.",
+                        "On a terminal, prompts for confirmation unless --yes is given."))
                 .addSubcommand(named(
                         new FailoverCommand(),
                         "failover",
-                        "Makes the topics writable at once, whether the source lives or not.",
-                        "What the source has not sent by now is left out. On a terminal it asks first; a script gives --yes.",
-                        "Partitions whose brokers are dead stop by themselves once they have a leader."))
+                        "Makes the topics writable immediately, without the source.",
+                        "Records that have not been replicated stay only on the source, and open transactions are aborted.",
+                        "On a terminal, prompts for confirmation unless --yes is given.",
+                        "Offline partitions stop automatically when they have a leader again."))
                 .addSubcommand(named(
                         new DesiredStateCommand(DesiredStateVerb.PAUSE),
                         "pause",
-                        "Stops copying; the topics stay read-only and keep their place."))
+                        "Pauses replication; the topics stay read-only."))
                 .addSubcommand(named(
-                        new DesiredStateCommand(DesiredStateVerb.RESUME), "resume", "Goes on copying paused topics."))
+                        new DesiredStateCommand(DesiredStateVerb.RESUME),
+                        "resume",
+                        "Resumes replication of paused topics."))
                 .addSubcommand(named(
                         new DesiredStateCommand(DesiredStateVerb.RECOVER),
                         "recover",
-                        "Tries FAILED partitions again at once, and counts their attempts anew."));
+                        "Retries FAILED partitions now and resets their retry count."));
     }
 }

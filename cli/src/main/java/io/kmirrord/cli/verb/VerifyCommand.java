@@ -6,7 +6,9 @@ import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.VerifyRequestPlan;
+import io.kmirrord.cli.progress.ProgressLines;
 import io.kmirrord.cli.progress.Verifications;
 import io.kmirrord.cli.progress.VerifiedPartition;
 import io.kmirrord.cli.progress.Waiter;
@@ -25,10 +27,9 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "verify",
         description = {
-            "Proves that copies are equal to their source, byte for byte, on every in-sync replica, while data flow.",
-            "Each daemon compares the partitions that its broker leads, up to where they end when it begins. Nothing is"
-                    + " changed. The exit code is 0 if all is equal, 10 where there are differences, 7 where something"
-                    + " could not be compared, and 6 if it is not done in time."
+            "Compares mirror partitions with the source, byte for byte.",
+            "Every in-sync replica is compared while replication continues. Each daemon compares the partitions that its broker leads, up to their end offsets at the start of the comparison. Nothing is changed.",
+            "The exit code is 0 if everything is equal, 10 if there are differences, 7 if something could not be compared, and 6 on timeout."
         })
 final class VerifyCommand extends MirrorVerb {
     private static final long LEAST_RATE = 1_000;
@@ -41,16 +42,16 @@ final class VerifyCommand extends MirrorVerb {
             names = "--timeout",
             paramLabel = "DURATION",
             description =
-                    "How long to wait for the end, such as 30s, 5m; default ${DEFAULT-VALUE}. It goes on after that.")
+                    "How long to wait for completion, such as 30s or 5m; default ${DEFAULT-VALUE}. Verification continues after the timeout.")
     private String timeout = "10m";
 
-    @Option(names = "--no-wait", description = "Return once it is requested.")
+    @Option(names = "--no-wait", description = "Return as soon as the request is written.")
     private boolean noWait;
 
-    @Option(names = "--status", description = "Show the newest results, and begin nothing.")
+    @Option(names = "--status", description = "Show the latest results without starting a verification.")
     private boolean status;
 
-    @Option(names = "--stop", description = "End what was requested; results stay.")
+    @Option(names = "--stop", description = "Cancel the requested verifications and keep their results.")
     private boolean stop;
 
     private Optional<Long> rate = Optional.empty();
@@ -58,13 +59,14 @@ final class VerifyCommand extends MirrorVerb {
     @Option(
             names = "--rate",
             paramLabel = "BYTES",
-            description = "How much each daemon may read from the source in a second; default the mirror's"
-                    + " verify.bytes.per.second.")
+            description =
+                    "Maximum bytes per second that each daemon reads from the source; default the mirror's verify.bytes.per.second.")
     void rate(long bytes) {
         if (bytes < LEAST_RATE || bytes > MOST_RATE) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--rate " + bytes + "; accepted: " + LEAST_RATE + " to " + MOST_RATE + " bytes in a second");
+                    "--rate " + bytes + " is out of range; accepted: " + LEAST_RATE + " to " + MOST_RATE
+                            + " bytes per second");
         }
         rate = Optional.of(bytes);
     }
@@ -91,7 +93,7 @@ final class VerifyCommand extends MirrorVerb {
                     destination.readToEnd(view -> plan.decide(view, context().stamp()));
             destination.write(List.of(request));
             if (noWait) {
-                return say("requested; mirrorctl verify " + mirror + " --status shows how far it is");
+                return say("requested; run `mirrorctl verify " + mirror + " --status` to see the progress");
             }
             var partitions = await(destination, plan, wait);
             if (partitions.stream().allMatch(VerifiedPartition::isOver)) {
@@ -105,7 +107,7 @@ final class VerifyCommand extends MirrorVerb {
         var nowMs = context().clock().millis();
         var requests = destination.readToEnd(view -> VerifyRequestPlan.withdrawn(view, mirror, nowMs));
         destination.write(requests);
-        return say(requests.isEmpty() ? "nothing was requested" : "ended; results up to now stay");
+        return say(requests.isEmpty() ? "no verification is pending" : "cancelled; the results so far are kept");
     }
 
     private int say(String sentence) {
@@ -117,15 +119,16 @@ final class VerifyCommand extends MirrorVerb {
     record Said(String mirror, String message) {}
 
     private List<VerifiedPartition> await(Destination destination, VerifyRequestPlan plan, Duration wait) {
+        ProgressLines progress = progress("verify " + mirror + ": ");
         var waiter = new Waiter(
                 destination,
                 context().clock(),
                 wait,
                 true,
-                this::note,
-                "it goes on without this command; mirrorctl verify " + mirror + " --status shows how far it is");
+                progress,
+                "verification continues in the background; run `mirrorctl verify " + mirror
+                        + " --status` to see its progress");
         var here = here(destination, destination.read(this::read));
-        var reported = new long[] {-1};
         return waiter.until(
                 () -> {
                     var partitions = destination
@@ -134,9 +137,8 @@ final class VerifyCommand extends MirrorVerb {
                     var done = partitions.stream()
                             .filter(VerifiedPartition::isOver)
                             .count();
-                    if (done != reported[0]) {
-                        reported[0] = done;
-                        note("verify " + mirror + ": " + done + " of " + partitions.size() + " partitions compared");
+                    if (done < partitions.size()) {
+                        progress.update(done + " of " + Plural.of(partitions.size(), "partition") + " compared");
                     }
                     return partitions;
                 },

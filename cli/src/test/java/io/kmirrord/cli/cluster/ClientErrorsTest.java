@@ -63,7 +63,7 @@ final class ClientErrorsTest {
         assertThat(remedyOf(new SslAuthenticationException(
                         "SSL handshake failed",
                         new SSLHandshakeException("No subject alternative names matching IP address 10.0.0.1 found"))))
-                .contains("name that is in their certificates");
+                .contains("host name that their certificates contain");
         assertThat(remedyOf(new StateTopicException(Reason.LOGIN_REFUSED, "a:1 speaks TLS")))
                 .contains("security.protocol");
     }

@@ -47,6 +47,12 @@ public final class FakeCluster {
     /** First offsets that open transactions hold back. */
     public final Map<TopicPartition, Long> transactions = new HashMap<>();
 
+    /** Partitions with committed offsets, by group. */
+    public final Map<String, Set<TopicPartition>> groups = new HashMap<>();
+
+    /** Groups whose offsets cannot be read. */
+    public Set<String> deniedGroups = Set.of();
+
     /** That are up. */
     public Set<Integer> brokers = Set.of(1, 2);
 
@@ -147,6 +153,11 @@ public final class FakeCluster {
             var open = new HashMap<TopicPartition, Long>();
             partitions.forEach(partition -> open.put(partition, transactions.getOrDefault(partition, -1L)));
             return open;
+        }
+
+        @Override
+        public Optional<Set<TopicPartition>> committedPartitions(String group) {
+            return deniedGroups.contains(group) ? Optional.empty() : Optional.of(groups.getOrDefault(group, Set.of()));
         }
 
         @Override

@@ -187,7 +187,7 @@ final class Mm2MigrationTest {
     void optionsOfAClusterAreNotAccepted() {
         var run = cluster.run("-o", "json", "migrate-mm2", "x");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(run.err()).contains("[--output] before migrate-mm2 is not accepted");
+        assertThat(run.err()).contains("--output cannot be used before migrate-mm2");
     }
 
     @ParameterizedTest

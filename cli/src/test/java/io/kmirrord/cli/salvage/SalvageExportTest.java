@@ -153,9 +153,12 @@ final class SalvageExportTest {
         Files.write(file, Arrays.copyOf(content, 301));
         refused(CliError.SALVAGE_DAMAGED, () -> export().to(out, SalvageExport.SEGMENT_BYTES), "longer");
         Files.write(file, new byte[300]);
-        refused(CliError.SALVAGE_DAMAGED, () -> export().to(out, SalvageExport.SEGMENT_BYTES), "no batch at byte 0");
+        refused(
+                CliError.SALVAGE_DAMAGED,
+                () -> export().to(out, SalvageExport.SEGMENT_BYTES),
+                "no valid record batch at byte 0");
         Files.delete(file);
-        refused(CliError.SALVAGE_DAMAGED, () -> export().to(out, SalvageExport.SEGMENT_BYTES), "it is gone");
+        refused(CliError.SALVAGE_DAMAGED, () -> export().to(out, SalvageExport.SEGMENT_BYTES), "the file is missing");
         Files.writeString(manifestFile(), "{");
         refused(CliError.SALVAGE_DAMAGED, () -> export().to(out, SalvageExport.SEGMENT_BYTES), ".manifest");
         assertThat(exported()).isEmpty();

@@ -110,7 +110,7 @@ final class ApplyCommandTest {
         assertThat(cluster.run("export", "odd", "odd").out())
                 .startsWith("mirrors:\n  odd:\n")
                 .doesNotContain("west");
-        refused(cluster, cluster.run("export", "wset"), CliError.UNKNOWN_MIRROR, "nearest: 'west'");
+        refused(cluster, cluster.run("export", "wset"), CliError.UNKNOWN_MIRROR, "closest match: 'west'");
     }
 
     @Test
@@ -224,7 +224,8 @@ final class ApplyCommandTest {
                         : List.of());
         var run = apply(WEST + "    topics: [orders]\n  zero: {source: zero}\n");
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
-        assertThat(run.out()).contains("west: mirror 'west' was changed by another command", "create mirror zero");
+        assertThat(run.out())
+                .contains("west: mirror 'west' was changed concurrently by another command", "create mirror zero");
         assertThat(cluster.state.view().mirrors()).containsExactly("west", "zero");
     }
 

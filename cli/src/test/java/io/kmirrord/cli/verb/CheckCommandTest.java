@@ -73,7 +73,9 @@ final class CheckCommandTest {
         var run = cluster.run("check", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out())
-                .contains("no answer: no daemon was ever heard of beside node 3", "start the daemon there");
+                .contains(
+                        "no response: no heartbeat has been received from the daemon on node 3",
+                        "start the daemon on node 3");
     }
 
     @Test

@@ -32,7 +32,7 @@ final class DesiredStateCommandTest {
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
                 .isEqualToIgnoringNewLines("stop west: all 3 partitions are done  transactions aborted: 3");
-        assertThat(run.err()).contains("3 of 3 partitions are done");
+        assertThat(run.err()).as("the result is not repeated as progress").doesNotContain("3 of 3");
         assertThat(cluster.state.written().get(1))
                 .isEqualTo(new StateRecord(
                         new RecordKey.MirrorTopic("west", "orders", Samples.GENERATION, 1, "op-1"),
@@ -59,7 +59,7 @@ final class DesiredStateCommandTest {
         var json = new ObjectMapper().readTree(run.out());
         Golden.check("change-out-of-time.json", run.out());
         assertThat(json.at("/partitions/1/reason").asText())
-                .isEqualTo("the daemon beside node 2 was last heard of 3 min ago");
+                .isEqualTo("the daemon on node 2 sent its last heartbeat 3 min ago");
         assertThat(json.at("/partitions/0/state").asText()).isEqualTo("MIRRORING");
         assertThat(json.path("partitions")).hasSize(2);
     }
@@ -152,7 +152,7 @@ final class DesiredStateCommandTest {
     void noWaitReturnsOnceTheDesiredStateIsAcknowledged() {
         var run = cluster.run("stop", "west", "--no-wait");
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(run.out()).contains("acknowledged, not waited for");
+        assertThat(run.out()).contains("request written; not waiting for completion");
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).hasSize(2);
     }
 
@@ -171,7 +171,7 @@ final class DesiredStateCommandTest {
                 new RecordValue.MirrorTopic(Samples.id("users"), Desired.STOPPED, false, false, 1)));
         refused(cluster, cluster.run("resume", "west", "--topics", "users"), CliError.TOPIC_STOPPED, "users", "start");
         var run = cluster.run("pause", "west", "--no-wait");
-        assertThat(run.out()).contains("users is stopped and stays so");
+        assertThat(run.out()).contains("users is stopped and was skipped");
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).hasSize(1);
     }
 
@@ -204,7 +204,7 @@ final class DesiredStateCommandTest {
 
     @Test
     void whatIsWrongIsNamedByNumber() {
-        refused(cluster, cluster.run("stop", "wset"), CliError.UNKNOWN_MIRROR, "'wset'", "nearest: 'west'");
+        refused(cluster, cluster.run("stop", "wset"), CliError.UNKNOWN_MIRROR, "'wset'", "closest match: 'west'");
         refused(
                 cluster,
                 cluster.run("stop", "west", "--topics", "orders,invoices"),

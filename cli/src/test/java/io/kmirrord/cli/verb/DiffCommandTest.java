@@ -139,11 +139,11 @@ final class DiffCommandTest {
         answer(false, "no broker of source:9092 answers", Map.of("code", "UNREACHABLE"));
         var run = cluster.run("diff", "west");
         assertThat(run.exitCode()).isEqualTo(ExitCode.UNREACHABLE);
-        assertThat(run.err()).contains("KM4002", "no broker of source:9092 answers", "check the address of the source");
+        assertThat(run.err()).contains("KM4002", "no broker of source:9092 answers", "check the source's address");
         answer(false, "SASL_AUTHENTICATION_FAILED", Map.of("code", "DENIED"));
         var denied = cluster.run("diff", "west");
         assertThat(denied.exitCode()).isEqualTo(ExitCode.PERMISSION);
-        assertThat(denied.err()).contains("KM3003", "the source's profile");
+        assertThat(denied.err()).contains("KM3003", "the source profile");
         answer(false, "nothing of the mirror matches c.*", Map.of("code", "NO_TOPIC"));
         var none = cluster.run("diff", "west");
         assertThat(none.exitCode()).isEqualTo(ExitCode.REFUSED);
@@ -154,9 +154,10 @@ final class DiffCommandTest {
     void noDaemonIsNoComparisonAndNoMirrorIsNoRequest() {
         var run = cluster.run("diff", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(run.err()).contains("KM5002", "request to diff topics of mirror 'west'");
+        assertThat(run.err()).contains("KM5002", "diff request for mirror 'west'");
         var before = cluster.state.written().size();
-        assertThat(cluster.run("diff", "wst").err()).contains(CliError.UNKNOWN_MIRROR.number(), "nearest: 'west'");
+        assertThat(cluster.run("diff", "wst").err())
+                .contains(CliError.UNKNOWN_MIRROR.number(), "closest match: 'west'");
         assertThat(cluster.state.written()).hasSize(before);
         refused(new FakeCluster(), new FakeCluster().run("diff", "west"), CliError.UNKNOWN_MIRROR, "west");
     }

@@ -135,7 +135,7 @@ final class EveryVerbTest {
         var run = run(VerbFixture.west(), line.replace("west", "wets"));
         answers(run);
         if (line.contains("west") && !CONTENT_WITH_NOTHING.contains(verb(line)) && !line.startsWith("salvage")) {
-            assertThat(run.err()).contains("KM2001", "nearest: 'west'");
+            assertThat(run.err()).contains("KM2001", "closest match: 'west'");
         }
     }
 
@@ -149,7 +149,7 @@ final class EveryVerbTest {
         answers(run);
         if (WAITING.contains(verb(line)) && run.exitCode() != ExitCode.OK) {
             assertThat(run.out() + run.err())
-                    .containsPattern("the daemon beside node [0-9] was last heard of 10 min ago");
+                    .containsPattern("the daemon on node [0-9] sent its last heartbeat 10 min ago");
         }
     }
 

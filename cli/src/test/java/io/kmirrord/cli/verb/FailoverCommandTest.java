@@ -59,7 +59,7 @@ final class FailoverCommandTest {
         var run = cluster.run("failover", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("failover west: all 3 partitions are done");
-        assertThat(run.err()).contains("the history does not hold this result");
+        assertThat(run.err()).contains("failed to record this result in the history");
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .allMatch(desired -> desired.atMs() == FakeCluster.NOW_MS + 300_000);
     }
@@ -99,9 +99,9 @@ final class FailoverCommandTest {
         var run = cluster.run("failover", "west", "--degraded");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out())
-                .contains("2 of 3 partitions are done")
+                .contains("2 of 3 partitions done")
                 .contains("has no leader")
-                .contains("start one of its brokers");
+                .contains("start a broker with a replica of that partition");
     }
 
     @Test
@@ -111,11 +111,11 @@ final class FailoverCommandTest {
         cluster.state.unreadable(StatePartitions.of(id));
         var run = cluster.run("failover", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.PARTIAL);
-        assertThat(run.err()).contains("partitions [" + StatePartitions.of(id) + "] of topic __mirror_state");
+        assertThat(run.err()).contains("topic __mirror_state has no leader for partition " + StatePartitions.of(id));
         assertThat(run.out())
-                .contains("2 of 3 partitions are done")
+                .contains("2 of 3 partitions done")
                 .contains("its state is recorded in partition " + StatePartitions.of(id))
-                .contains("start one of its brokers");
+                .contains("start a broker with a replica of that partition");
     }
 
     @Test
@@ -126,6 +126,6 @@ final class FailoverCommandTest {
                 cluster.run("failover", "west"),
                 CliError.LEADERLESS,
                 "partition " + StatePartitions.of("west") + " of topic __mirror_state has no leader",
-                "start one of its brokers");
+                "start a broker with a replica of that partition");
     }
 }

@@ -28,7 +28,7 @@ final class HiddenTopicsTest {
         var run = cluster.run("describe");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("orders", "users").doesNotContain("no leader", "deleted");
-        assertThat(run.err()).contains("1 topics, such as users: User:ANONYMOUS needs DESCRIBE on them");
+        assertThat(run.err()).contains("1 topic, including users: User:ANONYMOUS needs DESCRIBE permission");
     }
 
     @Test
@@ -40,6 +40,6 @@ final class HiddenTopicsTest {
 
     @Test
     void aMirrorWhosePartitionsCannotBeCountedIsNotDeleted() {
-        refused(cluster, cluster.run("delete", "west"), CliError.NOT_AUTHORIZED, "DESCRIBE on topics users");
+        refused(cluster, cluster.run("delete", "west"), CliError.NOT_AUTHORIZED, "DESCRIBE permission on users");
     }
 }

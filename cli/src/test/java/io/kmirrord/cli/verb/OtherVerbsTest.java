@@ -107,7 +107,7 @@ final class OtherVerbsTest {
                 new PartitionId("west", Samples.id("orders"), 0), Samples.progress("west", "orders", 0, 350, 200));
         assertThat(cluster.run("describe", "west").out())
                 .containsIgnoringWhitespaces(
-                        "orders-0 misses 150 offsets that the source removed before they were copied, in 1 gap: 200..350");
+                        "orders-0 is missing 150 offsets that the source deleted before replication, in 1 gap: 200..350");
         var partition = new ObjectMapper()
                 .readTree(cluster.run("describe", "west", "-o", "json").out())
                 .at("/mirrors/0/topics/0/partitions/0");
@@ -122,9 +122,10 @@ final class OtherVerbsTest {
                 last.partition(), "orders", 0, 0, 1_000, 1_000, 1_000, 95_000, FakeCluster.NOW_MS - 95_000, 0, "", 0);
         cluster.progress.put(last.partition(), away);
         cluster.state.seed(Samples.heartbeat(1, 2_000));
-        assertThat(cluster.run("list").out()).contains("95 s", "no answer from the source since 2026-12-01T11:58:25Z");
+        assertThat(cluster.run("list").out())
+                .contains("95 s", "no response from the source since 2026-12-01T11:58:25Z");
         assertThat(cluster.run("describe", "west", "--all").out())
-                .contains("needs attention: no answer from the source since")
+                .contains("needs attention: no response from the source since")
                 .containsPattern("orders-0 +.* 1000 +1000 +0 +95 s ");
         cluster.state.seed(Samples.heartbeat(1, 600_000));
         var mirror = new ObjectMapper()
@@ -144,7 +145,7 @@ final class OtherVerbsTest {
         Golden.check(
                 "history-details.txt",
                 cluster.run("history", "west", "--last", "1", "--details").out());
-        assertThat(cluster.run("history", "east").out()).isEqualToIgnoringNewLines("nothing was done yet");
+        assertThat(cluster.run("history", "east").out()).isEqualToIgnoringNewLines("no operations recorded");
     }
 
     @Test
@@ -179,7 +180,7 @@ final class OtherVerbsTest {
                 .as("it owns nothing any more")
                 .isEmpty();
         assertThat(cluster.state.view().mirror("west")).isEmpty();
-        assertThat(cluster.run("describe", "west").err()).contains("KM2001").contains("there is none at all");
+        assertThat(cluster.run("describe", "west").err()).contains("KM2001").contains("this cluster has no mirrors");
         assertThat(cluster.run("list").out()).isEqualToIgnoringNewLines("no mirrors");
     }
 
@@ -203,7 +204,7 @@ final class OtherVerbsTest {
         assertThat(values(cluster, RecordValue.Mirror.class).get(1).includes()).containsExactly("orders", "users");
         assertThat(cluster.state.view().revision("west")).isEqualTo(3);
         var same = cluster.run("config", "west", "--set", "max.cut.records=9");
-        assertThat(same.out()).contains("nothing to do").contains("has these settings already");
+        assertThat(same.out()).contains("nothing to do").contains("already has these settings");
     }
 
     @Test
@@ -217,7 +218,7 @@ final class OtherVerbsTest {
         var run = cluster.run(arguments.toArray(String[]::new));
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .contains("1 started topics are excluded by now and stay as they are, orders among them")
+                .contains("1 started topic is now excluded but still mirrored, including orders")
                 .contains("mirrorctl stop west --topics ord.*,tmp");
         var changed = values(cluster, RecordValue.Mirror.class).get(0);
         assertThat(changed.includes()).containsExactly("orders", "logs-.*");
@@ -390,7 +391,7 @@ final class OtherVerbsTest {
         var run = cluster.run("explain", "nowhere");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .contains("mirror odd has topic nowhere in its pattern nowhere")
-                .contains("mirror east has topic nowhere in its pattern nowhere");
+                .contains("topic nowhere matches pattern nowhere of mirror odd")
+                .contains("topic nowhere matches pattern nowhere of mirror east");
     }
 }

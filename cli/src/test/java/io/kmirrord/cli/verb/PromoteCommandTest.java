@@ -90,7 +90,7 @@ final class PromoteCommandTest {
     void noDaemonIsNoPromotion() {
         var run = cluster.run("promote", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(run.err()).contains("KM5002", "request to promote topics of mirror 'west'");
+        assertThat(run.err()).contains("KM5002", "promote request for mirror 'west'");
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
     }
 
@@ -120,7 +120,7 @@ final class PromoteCommandTest {
         var run = cluster.run("promote", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isNotEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .contains("late is new since the command began, and goes on being mirrored: promote again");
+                .contains("late was added while this command ran and is still mirrored; run promote again");
         assertThat(cluster.state.view().topics("west").values())
                 .filteredOn(desired -> desired.state() != Desired.STOPPED)
                 .extracting(StateView.DesiredTopic::topic)
@@ -132,7 +132,7 @@ final class PromoteCommandTest {
         cluster.state.lose(record -> record.value() instanceof RecordValue.Outcome);
         var run = cluster.run("promote", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(run.err()).contains("KM5002", "request to promote topics of mirror 'west'");
+        assertThat(run.err()).contains("KM5002", "promote request for mirror 'west'");
     }
 
     @Test

@@ -171,7 +171,7 @@ final class SalvageCommandTest {
     void nobodyWhoAnswersIsOutOfTimeAndNoWaitAsksOnly() {
         var run = cluster.run("salvage", "prune", "west", "orders-1/17-7-2", "--timeout", "100ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(run.out()).contains("NO_ANSWER").contains("the request stands until 2026-12-01T12:01:00Z");
+        assertThat(run.out()).contains("NO_ANSWER").contains("the request is pending until 2026-12-01T12:01:00Z");
         var asked = cluster.run("salvage", "prune", "west", "orders-1/17-7-2", "--no-wait");
         assertThat(asked.exitCode()).isEqualTo(ExitCode.OK);
         assertThat(asked.out()).contains("ASKED 1");

@@ -67,7 +67,7 @@ final class StartCommandTest {
         answerWith("invoices", StateName.MIRRORING);
         var run = cluster.run("start", "west", "--topics", "invoices", "--exclude", "tmp.*", "--overwrite-local");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(run.out()).contains("all 1 partitions are done").contains("created: invoices");
+        assertThat(run.out()).contains("start west: 1 partition is done").contains("created: invoices");
         assertThat(values(cluster, RecordValue.StartRequest.class))
                 .containsExactly(new RecordValue.StartRequest(
                         List.of("invoices"),
@@ -95,7 +95,7 @@ final class StartCommandTest {
     void aTimeThatIsNoneOrNotOverIsAnError(String from) {
         var run = cluster.run("start", "west", "--from", from);
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(run.err()).contains("KM1016", "'" + from + "'", "accepted: a time in the past with its zone");
+        assertThat(run.err()).contains("KM1016", "'" + from + "'", "accepted: a past time with a time zone");
         assertThat(cluster.state.written()).isEmpty();
     }
 
@@ -138,7 +138,7 @@ final class StartCommandTest {
         var run = cluster.run("start", "west", "--topics", "invoices");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .contains("records cut: 50 (500 bytes, in 4 cuts), saved before: mirrorctl salvage list west");
+                .contains("records cut: 50 (500 bytes, in 4 truncations), salvaged first: mirrorctl salvage list west");
         assertThat(outcomeOf("op-1"))
                 .isEqualTo(Map.of(
                         "records cut",
@@ -175,7 +175,7 @@ final class StartCommandTest {
                 : List.of());
         var run = cluster.run("start", "west", "--topics", "users", "--confirm-cut");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(run.out()).contains("records cut: 5 (50 bytes, in 1 cut)");
+        assertThat(run.out()).contains("records cut: 5 (50 bytes, in 1 truncation)");
         assertThat(outcomeOf("op-1")).containsEntry("cut.users", "0:PREPARING 55..60 5/50");
     }
 
@@ -201,7 +201,7 @@ final class StartCommandTest {
                 : List.of());
         var run = cluster.run("start", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(run.out()).contains("not created at the destination yet");
+        assertThat(run.out()).contains("not yet created on the destination");
     }
 
     @Test
@@ -211,8 +211,8 @@ final class StartCommandTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out())
                 .contains("started 1 topic")
-                .contains("1 of 2 partitions are done")
-                .contains("refused by the daemon")
+                .contains("1 of 2 partitions done")
+                .contains("rejected by the coordinator")
                 .doesNotContain("skipped");
     }
 
@@ -239,7 +239,7 @@ final class StartCommandTest {
         assertThat(run.err())
                 .contains("KM5002")
                 .contains("within 50 ms")
-                .contains("no daemon was ever heard of beside node 3")
+                .contains("no heartbeat has been received from the daemon on node 3")
                 .contains("2026-12-01T12:01:00Z");
     }
 
@@ -274,7 +274,7 @@ final class StartCommandTest {
 
     @Test
     void whatIsWrongIsNamedByNumber() {
-        refused(cluster, cluster.run("start", "wset"), CliError.UNKNOWN_MIRROR, "'wset'", "nearest: 'west'");
+        refused(cluster, cluster.run("start", "wset"), CliError.UNKNOWN_MIRROR, "'wset'", "closest match: 'west'");
         refused(cluster, cluster.run("start", "west", "--topics", "orders"), CliError.ALREADY_STARTED, "orders");
         refused(cluster, cluster.run("start", "west", "--topics", "__x"), CliError.RESERVED_TOPIC, "__x");
         cluster.state.seed(Samples.mirror("east"), Samples.desired("east", "bills", Desired.PAUSED));
@@ -297,7 +297,7 @@ final class StartCommandTest {
         var run = cluster.run("start", "west", "--topics", "inv.*", "--dry-run");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .contains("would ask the daemons to start inv.*")
+                .contains("would request the start of inv.*")
                 .contains("would start invoices")
                 .contains("would cut invoices-0: 3 records");
         assertThat(values(cluster, RecordValue.StartRequest.class)).isEmpty();

@@ -34,7 +34,7 @@ final class SyncCommandTest {
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
                 .contains(
-                        "sync west: everything was checked; 1 skipped: mirrorctl describe west",
+                        "sync west: everything was checked; 1 skipped; run `mirrorctl describe west` for the reasons",
                         "topics started: new-1,new-2",
                         "groups skipped: 0");
         assertThat(values(cluster, RecordValue.SyncRequest.class))
@@ -56,7 +56,7 @@ final class SyncCommandTest {
     void noDaemonIsNoSync() {
         var run = cluster.run("sync", "west", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(run.err()).contains("KM5002", "request to sync topics of mirror 'west'");
+        assertThat(run.err()).contains("KM5002", "sync request for mirror 'west'");
     }
 
     @Test

@@ -131,7 +131,7 @@ final class VerbsIT {
             process.stop(Duration.ofSeconds(30));
             assertThat(LogTail.of(process.logFile(), 5))
                     .contains(
-                            "interrupted: it goes on without this command; mirrorctl describe west shows how far it is");
+                            "interrupted: the operation continues in the background; run `mirrorctl describe west` to see its progress");
         }
     }
 
@@ -141,12 +141,12 @@ final class VerbsIT {
         var begin = System.nanoTime();
         var start = mirrorctl("unanswered", "start", "west", "--timeout", "3s");
         assertThat(start.exitCode()).as(start.err()).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(start.err()).contains("KM5002").contains("no daemon was ever heard of beside node ");
+        assertThat(start.err()).contains("KM5002").contains("no heartbeat has been received from the daemon on node ");
         assertThat(System.nanoTime() - begin).isGreaterThan(TimeUnit.SECONDS.toNanos(3));
 
         ok(mirrorctl("unanswered", "start", "west", "--no-wait"));
         var stop = ok(mirrorctl("unanswered", "stop", "west", "--yes", "-o", "json"));
-        assertThat(stop.out()).contains("withdraw 2 requests");
+        assertThat(stop.out()).contains("withdraw 2 pending start requests");
     }
 
     @Test
@@ -198,7 +198,7 @@ final class VerbsIT {
             var silent = mirrorctl("stopped", "pause", "west", "--timeout", "1s", "-o", "json");
             assertThat(silent.exitCode()).as(silent.err()).isEqualTo(ExitCode.TIMEOUT);
             assertThat(silent.json().path("partitions")).hasSize(3);
-            assertThat(silent.json().at("/partitions/2/reason").asText()).contains("no daemon was ever heard of");
+            assertThat(silent.json().at("/partitions/2/reason").asText()).contains("no heartbeat has been received");
             assertThat(mirrorctl("stopped", "delete", "west", "--yes").err())
                     .contains("KM2004")
                     .contains("orders");

@@ -56,7 +56,7 @@ final class VerifyCommandTest {
         var run = cluster.run("verify", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out().strip())
-                .isEqualTo("verify west: equal; 3 of 3 partitions compared, 12288 bytes of the source");
+                .isEqualTo("verify west: equal; 3 of 3 partitions compared, 12288 bytes read from the source");
         assertThat(cluster.state.written())
                 .containsExactly(
                         new StateRecord(
@@ -87,7 +87,9 @@ final class VerifyCommandTest {
         var run = cluster.run("verify", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out())
-                .contains("no difference, but not everything was compared; 2 of 3 partitions", "GAP: broker 3 said so");
+                .contains(
+                        "no difference found, but not everything was compared; 2 of 3 partitions",
+                        "GAP: broker 3 said so");
     }
 
     @Test
@@ -101,9 +103,9 @@ final class VerifyCommandTest {
         assertThat(cluster.run("verify", "west", "--stop").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(cluster.state.view().openRequests("west", FakeCluster.NOW_MS))
                 .isEmpty();
-        assertThat(cluster.run("verify", "west", "--stop").out()).contains("nothing was requested");
+        assertThat(cluster.run("verify", "west", "--stop").out()).contains("no verification is pending");
         assertThat(cluster.run("verify", "west", "--stop", "-o", "json").out())
-                .contains("\"message\"", "nothing was requested");
+                .contains("\"message\"", "no verification is pending");
         assertThat(cluster.run("verify", "west", "--no-wait").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(cluster.state.view().openRequests("west", FakeCluster.NOW_MS))
                 .hasSize(1);
@@ -122,7 +124,7 @@ final class VerifyCommandTest {
 
     @Test
     void wrongCommandLinesWriteNothing() {
-        refused(cluster, cluster.run("verify", "wst"), CliError.UNKNOWN_MIRROR, "nearest: 'west'");
+        refused(cluster, cluster.run("verify", "wst"), CliError.UNKNOWN_MIRROR, "closest match: 'west'");
         refused(cluster, cluster.run("verify", "west", "--topics", "pay.*"), CliError.NO_TOPIC_MATCHES, "pay.*");
         refused(cluster, cluster.run("verify", "west", "--status", "--stop"), CliError.CONTRADICTION, "--stop");
         assertThat(cluster.run("verify", "west", "--rate", "10").exitCode()).isEqualTo(ExitCode.USAGE);
@@ -140,7 +142,7 @@ final class VerifyCommandTest {
         cluster.state.seed(ended("orders", 0, compared(1_000)));
         var nothing = cluster.run("verify", "west");
         assertThat(nothing.exitCode()).isEqualTo(ExitCode.PARTIAL);
-        assertThat(nothing.out()).contains("0 of 0 partitions", "No topic follows the source");
+        assertThat(nothing.out()).contains("0 of 0 partitions", "No selected topic is being mirrored");
         assertThat(cluster.run("delete", "west").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(cluster.state.view().verifications("west")).isEmpty();
     }

@@ -168,7 +168,7 @@ class LifeIT {
                         .allMatch(daemon -> daemon.logTail(50).contains("it was deleted and made anew")));
         operator.await("a command says why nothing happens, and what to do", () -> {
             String said = Console.at(fixture.destination(), "list").err();
-            return said.contains("does nothing: ") && said.contains("mirrorctl state import");
+            return said.contains("is inactive: ") && said.contains("mirrorctl state import");
         });
         operator.requireFenced("deleted");
         assertThat(operator.destination("deleted")).isEqualTo(copied);

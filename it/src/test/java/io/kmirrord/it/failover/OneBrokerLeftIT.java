@@ -121,7 +121,7 @@ class OneBrokerLeftIT {
             assertThat(done.exitCode())
                     .as(() -> "stopped " + stopped + "\n" + done.out() + done.err() + fixture.daemonLogs())
                     .isEqualTo(7);
-            assertThat(done.out()).contains("has no leader", "start one of its brokers");
+            assertThat(done.out()).contains("has no leader", "start a broker with a replica of that partition");
             assertThat(stopped).as(done.out()).isNotEmpty().isSubsetOf(partitions("orders", true));
         } finally {
             others.forEach(KafkaNode::launch);

@@ -77,7 +77,7 @@ class PlannedLossIT {
         writing.set(false);
         load.join();
 
-        assertThat(Poll.until(SOON, () -> Console.at(here, "list").out().contains("no answer from the source since")))
+        assertThat(Poll.until(SOON, () -> Console.at(here, "list").out().contains("no response from the source since")))
                 .isTrue();
         long planned = missing(here, "plan", "failover", MIRROR);
         Console failover = Console.at(here, "failover", MIRROR);

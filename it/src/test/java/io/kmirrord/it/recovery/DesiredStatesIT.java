@@ -221,7 +221,7 @@ class DesiredStatesIT {
             fixture.awaitMirrored(List.of("orphaned"));
             assertThat(fixture.destinationOffsets().leaders(List.of("orphaned")).values())
                     .doesNotContain(node);
-            assertThat(problem(node)).contains("was last heard of");
+            assertThat(problem(node)).contains("sent its last heartbeat");
             assertThat(Poll.until(SOON, () -> metric("kmirrord_partitions_unowned{mirror=\"it\"}") == 0))
                     .isTrue();
         } finally {

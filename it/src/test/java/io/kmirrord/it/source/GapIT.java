@@ -294,7 +294,7 @@ class GapIT {
         Console described = Console.at(fixture.destination(), "describe", MIRROR, "--topics", "mistake");
         assertThat(described.out())
                 .containsIgnoringWhitespaces(
-                        "mistake-0 keeps records that the source removed", "--set on.source.shrink=apply");
+                        "mistake-0 retains records that the source has deleted", "--set on.source.shrink=apply");
 
         config("on.source.shrink=apply");
         for (String topic : topics) {

@@ -101,7 +101,7 @@ class BadDaysIT {
                         SOON,
                         () -> Console.at(fixture.destination(), "describe", MIRROR)
                                 .out()
-                                .contains("daemon beside node 2 was last heard of")))
+                                .contains("daemon on node 2 sent its last heartbeat")))
                 .isTrue();
         fixture.daemons().beside(2).start();
     }
@@ -114,7 +114,7 @@ class BadDaysIT {
                         SOON,
                         () -> Console.at(fixture.destination(), "list")
                                 .out()
-                                .contains("no answer from the source since")))
+                                .contains("no response from the source since")))
                 .isTrue();
         look();
         for (String line : ASKING_THE_SOURCE) {
@@ -134,16 +134,16 @@ class BadDaysIT {
                         SOON,
                         () -> Console.at(fixture.destination(), "describe", MIRROR)
                                 .out()
-                                .contains("was last heard of")))
+                                .contains("sent its last heartbeat")))
                 .isTrue();
         for (String line : ASKING_THE_SOURCE) {
             Console run = run(line);
             assertThat(run.exitCode()).as(line).isNotZero();
-            assertThat(run.out() + run.err()).as(line).contains("was last heard of");
+            assertThat(run.out() + run.err()).as(line).contains("sent its last heartbeat");
         }
         Console failover = run("failover " + MIRROR);
         assertThat(failover.exitCode()).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(failover.out()).contains("was last heard of");
+        assertThat(failover.out()).contains("sent its last heartbeat");
         fixture.daemons().byNode().values().forEach(DaemonProcess::start);
         assertThat(Poll.until(
                         SOON,

@@ -180,10 +180,10 @@ class OneBrokerIT {
                         .out())
                 .contains("CUT_TO_EMPTY")
                 .contains("records cut: 4 (")
-                .contains("in 2 cuts)");
+                .contains("in 2 truncations)");
         assertThat(ok("start", "west", "--topics", "empty", "--overwrite-local").out())
                 .contains("records cut: 2 (")
-                .contains("in 1 cut)");
+                .contains("in 1 truncation)");
         requireStates("MIRRORING");
         awaitLevel();
     }

@@ -3,6 +3,7 @@ package io.kmirrord.lab.demo;
 
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.lab.site.Site;
 import io.kmirrord.testkit.process.Poll;
 import io.kmirrord.testkit.workload.PartitionReport;
@@ -35,7 +36,7 @@ final class Arrival {
     private final Consumer<String> progress;
     private final int replicas;
     private long lastNote;
-    private String state = "nothing has arrived yet";
+    private String state = "nothing has been replicated yet";
 
     Arrival(Site site, List<TopicReport> topics, Consumer<String> progress) {
         this.site = site;
@@ -65,7 +66,7 @@ final class Arrival {
             if (!arrived) {
                 throw new CliException(
                         ExitCode.TIMEOUT,
-                        "not everything was mirrored within " + timeout.toSeconds() + " s: " + state + ". " + logs());
+                        "replication did not finish within " + timeout.toSeconds() + " s: " + state + ". " + logs());
             }
         }
     }
@@ -75,7 +76,7 @@ final class Arrival {
             if (!daemon.isAlive()) {
                 throw new CliException(
                         ExitCode.UNREACHABLE,
-                        daemon.process() + " has ended; the end of its log:" + System.lineSeparator()
+                        daemon.process() + " has exited; the end of its log:" + System.lineSeparator()
                                 + daemon.logTail(20));
             }
         }
@@ -86,7 +87,8 @@ final class Arrival {
             var topics = wanted.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
             var known = admin.listTopics().names().get(ANSWER_SECONDS, TimeUnit.SECONDS);
             if (!known.containsAll(topics)) {
-                state = topics.stream().filter(known::contains).count() + " of " + topics.size() + " topics created";
+                state = topics.stream().filter(known::contains).count() + " of " + Plural.of(topics.size(), "topic")
+                        + " created";
                 return false;
             }
             var outOfSync = outOfSync(admin, topics);
@@ -98,11 +100,12 @@ final class Arrival {
                     .mapToLong(PartitionReport::endOffset)
                     .sum();
             var sum = ends.values().stream().mapToLong(Long::longValue).sum();
-            state = there + " of " + wanted.size() + " partitions at their end, " + trimmed + " at their log start; "
-                    + sum + " of " + total + " offsets; " + outOfSync + " partitions wait for a replica";
+            state = there + " of " + Plural.of(wanted.size(), "partition") + " at the source's end offset, " + trimmed
+                    + " at its log start offset; " + sum + " of " + Plural.of(total, "offset") + "; "
+                    + Plural.of(outOfSync, "under-replicated partition");
             return there == wanted.size() && trimmed == wanted.size() && outOfSync == 0;
         } catch (ExecutionException | TimeoutException e) {
-            state = "the destination does not answer: " + e;
+            state = "the destination is unreachable: " + e;
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -147,7 +150,7 @@ final class Arrival {
     }
 
     private String logs() {
-        return "The daemons say:" + System.lineSeparator()
+        return "Last lines of the daemon logs:" + System.lineSeparator()
                 + site.daemons().values().stream()
                         .map(daemon -> "== " + daemon.name() + System.lineSeparator() + daemon.logTail(8))
                         .collect(Collectors.joining(System.lineSeparator()));

@@ -3,6 +3,7 @@ package io.kmirrord.lab.demo;
 
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.lab.site.Site;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.compare.ClusterComparison;
@@ -63,8 +64,8 @@ final class Comparison {
                 .map(Difference::toString)
                 .forEach(differences::add);
         if (compared != replicas) {
-            differences.add(read.partition() + ": " + compared + " replicas found on the disks of the destination, not "
-                    + replicas);
+            differences.add(read.partition() + ": " + Plural.of(compared, "replica")
+                    + " found in the destination's log directories, expected " + replicas);
         }
         return new PartitionRow(
                 read.partition().topic(),
@@ -86,7 +87,7 @@ final class Comparison {
         var source = find(read.partition(), site.source(), read.reference());
         if (source.isEmpty()) {
             throw new CliException(
-                    ExitCode.INTERNAL, "no replica of " + read.partition() + " on the disks of the source");
+                    ExitCode.INTERNAL, "no replica of " + read.partition() + " in the source's log directories");
         }
         var all = new ArrayList<Replica>();
         all.add(source.get(0));

@@ -5,6 +5,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.OutputFormat;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.VersionProvider;
 import io.kmirrord.lab.site.Cleanup;
 import io.kmirrord.lab.site.Site;
@@ -29,10 +30,16 @@ import picocli.CommandLine.Option;
 /** Two clusters of real brokers, the whole workload mirrored and compared. */
 @Command(
         name = "demo",
+        footer = {
+            "",
+            "Examples:",
+            "  # Run the demo with one broker per cluster",
+            "  mirrorctl demo --source-brokers 1 --destination-brokers 1"
+        },
         description = {
-            "Starts a source and a destination of real Kafka brokers on this machine, writes every kind of batch, mirrors it,"
-                    + " and compares the source with all replicas of the destination.",
-            "Exits with 0 only if everything is equal, and leaves nothing running."
+            "Mirrors a test workload locally and verifies the result.",
+            "Starts a source and a destination cluster of real Kafka brokers on this machine, writes every kind of record batch, mirrors it, and compares the source with all replicas on the destination.",
+            "The exit code is 0 only if everything is equal. No process is left running."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)
@@ -48,27 +55,27 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Decides every key, value and size of the workload; default ${DEFAULT-VALUE}.")
+            description = "Random seed for the keys, values and sizes of the workload; default ${DEFAULT-VALUE}.")
     private long seed = 1;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "How long the mirroring may take; default ${DEFAULT-VALUE}.")
+            description = "How long to wait for replication; default ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 120;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "Folder for data and logs, which must be empty or absent and is kept; default a temporary one,"
-                            + " removed at the end unless something went wrong.")
+                    "Empty or new directory for data and logs, kept afterwards; default a temporary directory that is deleted if the demo succeeds.")
     private Optional<Path> dir = Optional.empty();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "table, json or yaml; default ${DEFAULT-VALUE}. Progress goes to stderr.")
+            description =
+                    "Output format: table, json or yaml; default ${DEFAULT-VALUE}. Progress is written to stderr.")
     private OutputFormat output = OutputFormat.TABLE;
 
     public DemoCommand(Console console) {
@@ -80,7 +87,7 @@ public final class DemoCommand implements Callable<Integer> {
         var spec = site.spec();
         if (timeoutSeconds < 1) {
             throw new CliException(
-                    ExitCode.USAGE, "--timeout " + timeoutSeconds + " is not accepted: give 1 or more seconds");
+                    ExitCode.USAGE, "--timeout " + timeoutSeconds + " is out of range: specify 1 or more seconds");
         }
         var folder = folder();
         try (var cleanup = new Cleanup()) {
@@ -114,7 +121,7 @@ public final class DemoCommand implements Callable<Integer> {
         var begin = System.nanoTime();
         var running = Site.start(spec, List.of(TOPICS), folder, cleanup, this::note);
         var topics = write(running);
-        note("starting " + running.destination().brokers().size() + " daemons");
+        note("starting " + Plural.of(running.destination().brokers().size(), "daemon"));
         var daemons = System.nanoTime();
         running.mirror(topics.stream().map(TopicReport::topic).toList(), Duration.ofSeconds(timeoutSeconds), console);
         new Arrival(running, topics, this::note).await(Duration.ofSeconds(timeoutSeconds));
@@ -148,12 +155,12 @@ public final class DemoCommand implements Callable<Integer> {
             try (var entries = Files.list(path)) {
                 if (entries.findAny().isPresent()) {
                     throw new CliException(
-                            ExitCode.REFUSED, "--dir " + path + " is not empty: name an empty folder or a new one");
+                            ExitCode.REFUSED, "--dir " + path + " is not empty: specify an empty or new directory");
                 }
             }
             return path;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot make a folder for the demo", e);
+            throw new UncheckedIOException("cannot create a directory for the demo", e);
         }
     }
 

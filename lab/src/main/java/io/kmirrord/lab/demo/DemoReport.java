@@ -2,6 +2,7 @@
 package io.kmirrord.lab.demo;
 
 import io.kmirrord.cli.io.OutputFormat;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import java.util.List;
 import java.util.Locale;
@@ -73,10 +74,11 @@ record DemoReport(
                 .collect(Collectors.joining());
         var bad = partitions.stream().filter(row -> !row.equal()).count();
         var verdict = equal
-                ? "All " + partitions.size()
-                        + " partitions are equal on the source and on all replicas of the destination."
-                : bad + " of " + partitions.size() + " partitions differ:" + System.lineSeparator()
-                        + differences.stripTrailing();
+                ? (partitions.size() == 1 ? "" : "All ")
+                        + Plural.of(partitions.size(), "partition is", "partitions are")
+                        + " equal on the source and on all replicas of the destination."
+                : bad + " of " + Plural.of(partitions.size(), "partition") + (bad == 1 ? " differs:" : " differ:")
+                        + System.lineSeparator() + differences.stripTrailing();
         return System.lineSeparator()
                 + verdict
                 + System.lineSeparator()

@@ -18,9 +18,10 @@ import picocli.CommandLine.Option;
 /** Stops exactly the processes that {@code up} recorded. */
 @Command(
         name = "down",
+        footer = {"", "Examples:", "  # Stop the sandbox but keep its logs", "  mirrorctl sandbox down --keep-files"},
         description = {
-            "Stops exactly the processes that 'up' started: SIGTERM, and SIGKILL for what lives on after 20 s.",
-            "A process that was given the pid of one that has died is not touched."
+            "Stops the sandbox and deletes its files.",
+            "Stops only the processes that 'up' started: with SIGTERM, then with SIGKILL after 20 s. An unrelated process that has reused one of their PIDs is not affected."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)
@@ -32,13 +33,13 @@ public final class DownCommand implements Callable<Integer> {
     @Mixin
     private SandboxDir dir = new SandboxDir();
 
-    @Option(names = "--keep-files", description = "Keep data and logs; default: remove them.")
+    @Option(names = "--keep-files", description = "Keep data and logs instead of deleting them.")
     private boolean keepFiles;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "table, json or yaml; default ${DEFAULT-VALUE}.")
+            description = "Output format: table, json or yaml; default ${DEFAULT-VALUE}.")
     private OutputFormat output = OutputFormat.TABLE;
 
     /** Output with {@code -o json}. */
@@ -89,7 +90,7 @@ public final class DownCommand implements Callable<Integer> {
         var lines = new ArrayList<String>();
         lines.add("stopped: " + (stopped.isEmpty() ? "nothing" : String.join(", ", stopped)));
         if (!dead.isEmpty()) {
-            lines.add("had ended already: " + String.join(", ", dead));
+            lines.add("already exited: " + String.join(", ", dead));
         }
         return String.join(System.lineSeparator(), lines);
     }

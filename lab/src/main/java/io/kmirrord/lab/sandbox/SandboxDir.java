@@ -23,7 +23,7 @@ final class SandboxDir {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Folder of the sandbox; default ~/.local/state/kmirrord/sandbox (follows XDG_STATE_HOME).")
+            description = "Directory of the sandbox; default ~/.local/state/kmirrord/sandbox (follows XDG_STATE_HOME).")
     private Optional<Path> dir = Optional.empty();
 
     SandboxDir() {}
@@ -63,7 +63,7 @@ final class SandboxDir {
             throw new CliException(
                     ExitCode.REFUSED,
                     file + " cannot be read as the state of a sandbox (" + e.getMessage()
-                            + "): end its processes by hand and remove the folder",
+                            + "): stop its processes manually and delete the directory",
                     e);
         }
     }
@@ -72,7 +72,8 @@ final class SandboxDir {
     SandboxState require() {
         return read().orElseThrow(() -> new CliException(
                 ExitCode.REFUSED,
-                "no sandbox in " + path() + ": start one with 'mirrorctl sandbox up', or name its folder with --dir"));
+                "no sandbox in " + path()
+                        + ": start one with 'mirrorctl sandbox up', or specify its directory with --dir"));
     }
 
     /** Refuses a folder with files of somebody else in it. */
@@ -84,10 +85,10 @@ final class SandboxDir {
             if (entries.findAny().isPresent()) {
                 throw new CliException(
                         ExitCode.REFUSED,
-                        path() + " is not empty and holds no sandbox: name an empty folder or a new one with --dir");
+                        path() + " is not empty and contains no sandbox: specify an empty or new directory with --dir");
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot look into " + path(), e);
+            throw new UncheckedIOException("cannot list " + path(), e);
         }
     }
 

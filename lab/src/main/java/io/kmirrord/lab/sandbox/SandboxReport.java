@@ -91,6 +91,6 @@ record SandboxReport(
         }
         var gap = System.lineSeparator().repeat(2);
         return clusters + gap + logins() + "Mirrored topics: " + String.join(", ", topics) + System.lineSeparator()
-                + "Folder: " + dir + gap + table;
+                + "Directory: " + dir + gap + table;
     }
 }

@@ -13,9 +13,10 @@ import picocli.CommandLine.Option;
 /** Shows what runs. */
 @Command(
         name = "status",
+        footer = {"", "Examples:", "  # Read the bootstrap servers in a script", "  mirrorctl sandbox status -o json"},
         description = {
-            "Prints bootstrap addresses, pids, sockets, log files, and whether each process lives.",
-            "Exits with 7 if one has died."
+            "Shows the addresses and processes of the sandbox.",
+            "Lists bootstrap servers, PIDs, sockets and log files, and whether each process is running. The exit code is 7 if a process has exited."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)
@@ -28,7 +29,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "table, json or yaml; default ${DEFAULT-VALUE}.")
+            description = "Output format: table, json or yaml; default ${DEFAULT-VALUE}.")
     private OutputFormat output = OutputFormat.TABLE;
 
     public StatusCommand(Console console) {
@@ -42,7 +43,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (report.dead().isEmpty()) {
             return ExitCode.OK;
         }
-        console.note("not running: " + String.join(", ", report.dead()) + "; their log files say why");
+        console.note("not running: " + String.join(", ", report.dead()) + "; check the log files listed above");
         return ExitCode.PARTIAL;
     }
 }

@@ -5,6 +5,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.OutputFormat;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.VersionProvider;
 import io.kmirrord.lab.site.Cleanup;
 import io.kmirrord.lab.site.Site;
@@ -31,10 +32,15 @@ import picocli.CommandLine.Option;
 /** Starts both clusters and the daemons, records them and leaves them running. */
 @Command(
         name = "up",
+        footer = {
+            "",
+            "Examples:",
+            "  # Start a sandbox that mirrors two topics",
+            "  mirrorctl sandbox up --topics orders,payments"
+        },
         description = {
-            "Starts a source and a destination, with a storage bridge in each node of the destination and a daemon beside each of its brokers,"
-                    + " and leaves them running.",
-            "All listen on 127.0.0.1 only."
+            "Starts a local source and destination and leaves them running.",
+            "Each destination node has a storage bridge, and each destination broker has a daemon. All processes listen on 127.0.0.1 only."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)
@@ -54,13 +60,13 @@ public final class UpCommand implements Callable<Integer> {
             names = "--topics",
             paramLabel = "TOPIC",
             split = ",",
-            description = "Topics to mirror, created at the source with 3 partitions; default orders.")
+            description = "Topics to mirror, created on the source with 3 partitions; default orders.")
     private List<String> topics = new ArrayList<>(List.of("orders"));
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "table, json or yaml; default ${DEFAULT-VALUE}.")
+            description = "Output format: table, json or yaml; default ${DEFAULT-VALUE}.")
     private OutputFormat output = OutputFormat.TABLE;
 
     public UpCommand(Console console) {
@@ -82,14 +88,14 @@ public final class UpCommand implements Callable<Integer> {
                 throw cleanup.explain(e);
             }
         }
-        console.note("It runs until 'mirrorctl sandbox down" + dirArgument(dir.path()) + "'.");
+        console.note("To stop the sandbox, run 'mirrorctl sandbox down" + dirArgument(dir.path()) + "'.");
         return ExitCode.OK;
     }
 
     private void start(SiteSpec spec, List<String> names, Cleanup cleanup) {
         var running = Site.start(spec, names, dir.path(), cleanup, console::note);
         createTopics(running, names);
-        console.note("starting " + running.destination().brokers().size() + " daemons");
+        console.note("starting " + Plural.of(running.destination().brokers().size(), "daemon"));
         running.mirror(names, Duration.ofSeconds(ANSWER_SECONDS), console);
         var state = SandboxState.of(running, names);
         dir.write(state);
@@ -103,8 +109,8 @@ public final class UpCommand implements Callable<Integer> {
             if (!Names.isTopic(topic) || Names.isInternal(topic)) {
                 throw new CliException(
                         ExitCode.USAGE,
-                        "--topics: '" + topic + "' is no topic that can be mirrored; accepted: 1 to 249 of the"
-                                + " characters a-z A-Z 0-9 . _ -, not beginning with '__'");
+                        "--topics: '" + topic + "' is not a valid name for a mirror topic; accepted: 1 to 249 of the"
+                                + " characters a-z A-Z 0-9 . _ -, not starting with '__'");
             }
         }
         return List.copyOf(new LinkedHashSet<>(topics));
@@ -123,10 +129,10 @@ public final class UpCommand implements Callable<Integer> {
         if (!alive.isEmpty()) {
             throw new CliException(
                     ExitCode.REFUSED,
-                    "a sandbox runs in " + dir.path() + " (" + String.join(", ", alive)
+                    "a sandbox is already running in " + dir.path() + " (" + String.join(", ", alive)
                             + "): stop it with 'mirrorctl sandbox down', or choose another --dir");
         }
-        console.note("removing what a sandbox that has ended left in " + dir.path());
+        console.note("deleting the files of a stopped sandbox in " + dir.path());
         Trees.delete(Path.of(state.get().socketDir()));
         dir.clear();
     }
@@ -141,7 +147,7 @@ public final class UpCommand implements Callable<Integer> {
                     .get(ANSWER_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new CliException(
-                    ExitCode.UNREACHABLE, "cannot create topics " + names + " at the source: " + e.getMessage(), e);
+                    ExitCode.UNREACHABLE, "cannot create topics " + names + " on the source: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CliException(ExitCode.INTERNAL, "interrupted while creating topics", e);

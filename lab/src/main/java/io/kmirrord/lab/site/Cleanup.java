@@ -88,7 +88,7 @@ public final class Cleanup implements AutoCloseable {
                 failures.add(e);
             }
         }
-        failures.forEach(failure -> System.err.println("mirrorctl: not cleaned up: " + failure));
+        failures.forEach(failure -> System.err.println("mirrorctl: cleanup failed: " + failure));
     }
 
     private synchronized Iterable<AutoCloseable> taken() {

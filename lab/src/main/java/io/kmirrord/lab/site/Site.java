@@ -5,6 +5,7 @@ import io.kmirrord.cli.Mirrorctl;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.testkit.cluster.ClusterStartException;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
@@ -67,8 +68,8 @@ public final class Site {
                 ? Optional.of(new SiteSecurity(dir.resolve("security")))
                 : Optional.<SiteSecurity>empty();
         cleanup.folder(bridges.socketDir());
-        progress.accept(
-                "starting the source: Kafka " + spec.sourceVersion() + ", " + count(spec.sourceBrokers(), "broker"));
+        progress.accept("starting the source: Kafka " + spec.sourceVersion() + ", "
+                + Plural.of(spec.sourceBrokers(), "broker"));
         var source = start(
                 KafkaCluster.builder()
                         .name("source")
@@ -78,9 +79,9 @@ public final class Site {
                 security.map(SiteSecurity::source),
                 cleanup);
         progress.accept("starting the destination: Kafka " + spec.destinationVersion() + ", "
-                + count(spec.destinationBrokers(), "broker")
+                + Plural.of(spec.destinationBrokers(), "broker")
                 + (spec.dedicatedControllers() > 0
-                        ? ", " + count(spec.dedicatedControllers(), "dedicated controller")
+                        ? ", " + Plural.of(spec.dedicatedControllers(), "dedicated controller")
                         : "")
                 + ", storage bridge in each node");
         var destination = start(
@@ -153,7 +154,9 @@ public final class Site {
         var progress = new Console(console.err(), console.err());
         var code = Mirrorctl.run(progress, all.toArray(String[]::new));
         if (code != ExitCode.OK) {
-            throw new CliException(code, "mirrorctl " + arguments[0] + " ended with " + code + ", see above");
+            throw new CliException(
+                    code,
+                    "mirrorctl " + arguments[0] + " failed with exit code " + code + "; its error is printed above");
         }
     }
 
@@ -186,9 +189,5 @@ public final class Site {
 
     public Path dir() {
         return dir;
-    }
-
-    private static String count(int number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
     }
 }

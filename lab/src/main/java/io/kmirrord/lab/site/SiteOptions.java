@@ -9,13 +9,13 @@ public final class SiteOptions {
     @Option(
             names = "--source-brokers",
             paramLabel = "N",
-            description = "Brokers of the source, 1 to 9; default ${DEFAULT-VALUE}.")
+            description = "Number of source brokers, 1 to 9; default ${DEFAULT-VALUE}.")
     private int sourceBrokers = 1;
 
     @Option(
             names = "--destination-brokers",
             paramLabel = "N",
-            description = "Brokers of the destination, 1 to 9; default ${DEFAULT-VALUE}.")
+            description = "Number of destination brokers, 1 to 9; default ${DEFAULT-VALUE}.")
     private int destinationBrokers = 3;
 
     @Option(
@@ -33,14 +33,14 @@ public final class SiteOptions {
     @Option(
             names = "--dedicated-controllers",
             paramLabel = "N",
-            description = "Controllers of the destination that are no brokers, 0 to 5; default ${DEFAULT-VALUE}:"
-                    + " the first three brokers are controllers too.")
+            description =
+                    "Number of dedicated controllers on the destination, 0 to 5; default ${DEFAULT-VALUE}. With 0, the first three brokers are also controllers.")
     private int dedicatedControllers;
 
     @Option(
             names = "--secured",
             description =
-                    "TLS, logins and an authorizer in both clusters; each user has the rights of the security guide.")
+                    "Enable TLS, authentication and ACLs in both clusters, with the permissions in docs/security.md.")
     private boolean secured;
 
     /** The checked values. */

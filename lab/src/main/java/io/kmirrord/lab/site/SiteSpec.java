@@ -43,7 +43,8 @@ public record SiteSpec(
         if (Versions.DESTINATIONS.stream().noneMatch(line -> sameLine(line, destination))) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "--kafka-version " + destination + ": the storage bridge has no adapter for it; destinations are "
+                    "--kafka-version " + destination
+                            + ": the storage bridge does not support this version; supported destinations are "
                             + Versions.DESTINATIONS.stream()
                                     .map(line -> line.major() + "." + line.minor())
                                     .collect(Collectors.joining(", "))
@@ -53,7 +54,7 @@ public record SiteSpec(
         if (source.compareTo(OLDEST_SOURCE) < 0) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "--source-kafka-version " + source + ": sources go back to " + OLDEST_SOURCE
+                    "--source-kafka-version " + source + ": the oldest supported source is " + OLDEST_SOURCE
                             + "; tested with " + list(Versions.OLD_SOURCES) + " and the destinations "
                             + list(Versions.DESTINATIONS));
         }
@@ -61,7 +62,7 @@ public record SiteSpec(
             throw new CliException(
                     ExitCode.USAGE,
                     "--secured with --source-kafka-version " + source
-                            + " is not accepted: a secured source is 3.3.0 or later");
+                            + " is not supported: a secured source requires 3.3.0 or later");
         }
         return new SiteSpec(source, sourceBrokers, destination, destinationBrokers, dedicatedControllers, secured);
     }
@@ -81,7 +82,7 @@ public record SiteSpec(
     private static void inRange(String option, int value, int least, int most) {
         if (value < least || value > most) {
             throw new CliException(
-                    ExitCode.USAGE, option + " " + value + " is not accepted: give " + least + " to " + most);
+                    ExitCode.USAGE, option + " " + value + " is out of range: specify " + least + " to " + most);
         }
     }
 
