@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-# Alerts on mirrors, for Prometheus 2.40 and later. Copy this file to a folder that rule_files of prometheus.yml names, and
-# change the limits here: each stands in one place, the expression of its alert.
+# Alerts on mirrors, for Prometheus 2.40 and later. Copy this file to a directory listed in rule_files of prometheus.yml, and
+# adjust the thresholds: each is defined once, in the expression of its alert.
 #
 # The scrape job of the daemons must be named kmirrord. If one Prometheus watches daemons of several Kafka clusters, give the
-# targets of each cluster a label "cluster". Severity critical: wake somebody; warning: look at it on the next working day.
+# targets of each cluster a label "cluster". Severity critical: page the on-call operator; warning: next working day.
 # runbook_url is a path on every host that has the package; put the address of your own copy in front if you publish one.
 groups:
   - name: kmirrord-copy
@@ -14,8 +14,8 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            Mirror {{ $labels.mirror }} is {{ $value | humanizeDuration }} behind its source: a failover now loses that much.
-            Worst:{{ with printf "topk(3, kmirrord_partition_lag_seconds{cluster=%q,mirror=%q})" $labels.cluster $labels.mirror | query }}{{ range . }}
+            Mirror {{ $labels.mirror }} is {{ $value | humanizeDuration }} behind its source: a failover now could lose writes of that period.
+            Largest lag:{{ with printf "topk(3, kmirrord_partition_lag_seconds{cluster=%q,mirror=%q})" $labels.cluster $labels.mirror | query }}{{ range . }}
             {{ .Labels.topic }}-{{ .Labels.partition }}{{ end }}{{ end }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordbehind
 
@@ -25,8 +25,8 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            The source of mirror {{ $labels.mirror }} has not answered for {{ $value | humanizeDuration }}: it is down, or the
-            network to it is
+            The source of mirror {{ $labels.mirror }} has not responded for {{ $value | humanizeDuration }}: check the source
+            brokers and the network
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordsourceaway
 
       - alert: KmirrordPartitionsFailed
@@ -35,7 +35,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Partitions of mirror {{ $labels.mirror }} that are FAILED, so not copied: {{ $value }}"
+          summary: "Partitions of mirror {{ $labels.mirror }} that are FAILED and not replicating: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordpartitionsfailed
 
       - alert: KmirrordPartitionsNotOpening
@@ -44,7 +44,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Partitions of mirror {{ $labels.mirror }} that do not open, so that producers wait: {{ $value }}"
+          summary: "Partitions of mirror {{ $labels.mirror }} stuck in STOPPING, which blocks producers: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordpartitionsnotopening
 
       - alert: KmirrordPartitionsStuck
@@ -54,7 +54,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Partitions of mirror {{ $labels.mirror }} that neither start nor pause: {{ $value }}"
+          summary: "Partitions of mirror {{ $labels.mirror }} stuck while starting, recovering or pausing: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordpartitionsstuck
 
       - alert: KmirrordCopyIncomplete
@@ -64,8 +64,8 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            Partitions of mirror {{ $labels.mirror }} that never held all that the source has, so that a failover finds only a
-            part: {{ $value }}
+            Partitions of mirror {{ $labels.mirror }} with unknown lag, as during initial replication, which may be incomplete
+            after a failover: {{ $value }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcopyincomplete
 
       - alert: KmirrordCopyDiffers
@@ -73,7 +73,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Places where copies of mirror {{ $labels.mirror }} are not what the source holds: {{ $value }}"
+          summary: "Differences from the source found in replicas of mirror {{ $labels.mirror }}: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcopydiffers
 
       # The counter begins with the first gap, which increase() cannot see: a series that was not there before counts too.
@@ -87,8 +87,8 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            Mirror {{ $labels.mirror }} misses about {{ $value | printf "%.0f" }} records: the source removed them before they
-            were copied
+            Mirror {{ $labels.mirror }} skipped about {{ $value | printf "%.0f" }} offsets: the source deleted their records
+            before they were replicated
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordgap
 
       - alert: KmirrordGroupsNotSynced
@@ -97,8 +97,8 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            Offsets of consumer groups of mirror {{ $labels.mirror }} were last compared with the source
-            {{ $value | humanizeDuration }} ago: after a failover consumers read that much again
+            Consumer group offsets of mirror {{ $labels.mirror }} were last compared with the source
+            {{ $value | humanizeDuration }} ago: after a failover, consumers may reprocess the records of that period
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordgroupsnotsynced
 
       - alert: KmirrordNotSynced
@@ -109,7 +109,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Mirror {{ $labels.mirror }} does not sync everything, {{ $labels.reason }}: {{ $value }}"
+          summary: "Items of mirror {{ $labels.mirror }} that are not synced, reason {{ $labels.reason }}: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordnotsynced
 
       - alert: KmirrordWrittenAtSource
@@ -119,8 +119,8 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            Clients still write at the source of mirror {{ $labels.mirror }} to topics that were stopped here, and nothing copies
-            these records. Topics: {{ $value }}
+            Clients still write on the source of mirror {{ $labels.mirror }} to topics that were stopped on the destination;
+            these records are not replicated. Topics: {{ $value }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordwrittenatsource
 
   - name: kmirrord-nodes
@@ -131,7 +131,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The daemon {{ $labels.instance }} does not answer, or stands still
+          summary: The daemon {{ $labels.instance }} is unreachable or stalled
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrorddaemondown
 
       - alert: KmirrordAllDaemonsDown
@@ -140,7 +140,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: No daemon{{ with $labels.cluster }} of cluster {{ . }}{{ end }} answers, nothing is mirrored
+          summary: No daemon{{ with $labels.cluster }} of cluster {{ . }}{{ end }} is reachable; replication may have stopped
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordalldaemonsdown
 
       - alert: KmirrordPartitionsUnowned
@@ -150,8 +150,8 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            Partitions of mirror {{ $labels.mirror }} that nobody copies, as they have no leader, or no working daemon and
-            storage bridge beside it: {{ $value }}
+            Partitions of mirror {{ $labels.mirror }} that are not replicating because they have no leader, or the leader has no
+            working daemon or storage bridge: {{ $value }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordpartitionsunowned
 
       - alert: KmirrordNoCoordinator
@@ -170,8 +170,8 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            The broker beside {{ $labels.instance }} is down, or runs without a working storage bridge: then clients can write
-            to mirror topics that it leads
+            The broker of daemon {{ $labels.instance }} is down or has no working storage bridge; without a bridge, clients can
+            write to the mirror partitions that it leads
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordbridgedown
 
       - alert: KmirrordStateTopic
@@ -180,7 +180,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The daemon {{ $labels.instance }} cannot read or write the state topic, so it carries out no command
+          summary: The daemon {{ $labels.instance }} cannot read or write the state topic, so it cannot execute commands
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordstatetopic
 
       - alert: KmirrordCertificateExpires
@@ -189,7 +189,7 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            The certificate with which the daemon {{ $labels.instance }} logs in at its {{ $labels.used_for }}
+            The client certificate of daemon {{ $labels.instance }} for its {{ $labels.used_for }}
             {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}: {{ $labels.file }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcertificateexpires
 
@@ -205,6 +205,6 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            If it goes on like this, {{ $labels.mountpoint }} of {{ $labels.host }} has less than 5 % or 10 GiB free within
-            12 hours, and copying stops
+            At the current rate, {{ $labels.mountpoint }} on {{ $labels.host }} will have less than 5% or 10 GiB free within
+            12 hours; replication stops if it holds the broker's logs
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrorddiskfillsup

@@ -95,7 +95,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, mirror: west}
             exp_annotations:
-              summary: "Mirror west is 5m 1s behind its source: a failover now loses that much. Worst: orders-3"
+              summary: "Mirror west is 5m 1s behind its source: a failover now could lose writes of that period. Largest lag: orders-3"
               runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordbehind
 
   - name: KmirrordSourceAway
@@ -362,7 +362,7 @@ tests:
               file: /etc/kmirrord/secrets/west.pem
             exp_annotations:
               summary: >-
-                The certificate with which the daemon e1:9464 logs in at its source west
+                The client certificate of daemon e1:9464 for its source west
                 expires in 13d 23h 59m 0s: /etc/kmirrord/secrets/west.pem
               runbook_url: &runbook /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcertificateexpires
       - eval_time: 80m
@@ -371,7 +371,7 @@ tests:
           - exp_labels: *west
             exp_annotations:
               summary: >-
-                The certificate with which the daemon e1:9464 logs in at its source west
+                The client certificate of daemon e1:9464 for its source west
                 has expired: /etc/kmirrord/secrets/west.pem
               runbook_url: *runbook
 

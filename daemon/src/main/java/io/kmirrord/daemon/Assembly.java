@@ -87,7 +87,7 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
         } catch (RuntimeException e) {
             // The daemon starts all the same: the client of the state topic reports what is wrong for as long as it
             // lasts.
-            LOG.warn("it is not watched when the certificate for the destination expires", e);
+            LOG.warn("cannot monitor the expiry of the client certificate for the destination", e);
             return Optional.empty();
         }
     }
@@ -99,7 +99,7 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
                 part.close();
             } catch (Exception e) {
                 // The process ends: what is left is closed by the system.
-                LOG.warn("closing {} failed", part, e);
+                LOG.warn("failed to close {}", part, e);
             }
         }
     }

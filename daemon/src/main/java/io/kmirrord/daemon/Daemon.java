@@ -158,7 +158,7 @@ final class Daemon implements AutoCloseable {
         String text = String.valueOf(problem == null ? null : problem.getMessage());
         status.topicProblem(text);
         if (!text.equals(lastProblem)) {
-            LOG.warn("the state topic cannot be opened, tries again: {}", text);
+            LOG.warn("failed to open the state topic; retrying: {}", text);
             lastProblem = text;
         }
     }

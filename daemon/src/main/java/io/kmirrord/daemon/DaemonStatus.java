@@ -137,8 +137,8 @@ final class DaemonStatus implements MetricsSource {
         boolean connected = present == null ? answer != null : present.isConnected();
         boolean linked = answer != null && answer.adapter() != null && answer.fenceInstalled();
         String problem = answer == null
-                ? "the bridge has not answered yet"
-                : !linked ? "not linked: " + answer.linkProblems() : connected ? "" : "the connection is lost";
+                ? "the storage bridge has not responded yet"
+                : !linked ? "not linked: " + answer.linkProblems() : connected ? "" : "the connection was lost";
         return new DaemonSnapshot.BridgeHealth(connected, linked, problem);
     }
 

@@ -135,8 +135,8 @@ final class RunningDaemon implements AutoCloseable {
     private void endIfFenced(int nodeId, Consumer<String> fatal) {
         if (writer.isFenced()) {
             engine.stopActing();
-            fatal.accept("another daemon runs for node " + nodeId
-                    + ", started later than this one: one daemon per node, see who uses this bridge socket");
+            fatal.accept("another daemon was started for node " + nodeId
+                    + " after this one; run one daemon per node, and check which processes use this bridge socket");
         }
     }
 

@@ -44,12 +44,13 @@ final class DaemonStatusTest {
             DaemonStatus status = new DaemonStatus(
                     1 << 20, new FetchPace(System::nanoTime, (task, delay) -> {}), network, Optional.empty());
             assertThat(bridge(status))
-                    .isEqualTo(new DaemonSnapshot.BridgeHealth(false, false, "the bridge has not answered yet"));
+                    .isEqualTo(
+                            new DaemonSnapshot.BridgeHealth(false, false, "the storage bridge has not responded yet"));
             status.greeted(new Response.Hello(1, "1", "4.4.0", "cluster", 1, Set.of(), "4.4", List.of(), true, true));
             assertThat(bridge(status)).isEqualTo(new DaemonSnapshot.BridgeHealth(true, true, ""));
             status.watching(new NodeWatch(queue, changed -> {}));
             assertThat(bridge(status))
-                    .isEqualTo(new DaemonSnapshot.BridgeHealth(false, true, "the connection is lost"));
+                    .isEqualTo(new DaemonSnapshot.BridgeHealth(false, true, "the connection was lost"));
         }
     }
 

@@ -75,14 +75,14 @@ public final class RecordBatches {
     private static BatchHeader header(ByteBuf b, int at, int position) {
         int available = b.writerIndex() - at;
         if (available <= MAGIC_OFFSET) {
-            throw corrupt(available + " bytes at byte " + position + " are no batch");
+            throw corrupt(available + " bytes at byte " + position + " are not a batch");
         }
         byte magic = b.getByte(at + MAGIC_OFFSET);
         if (magic == 0 || magic == 1) {
             throw WireException.found(
                     Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT,
                     "message format " + magic + " at offset " + b.getLong(at)
-                            + "; accepted: format 2 (Kafka 0.11 and later). Rewrite the topic at the source");
+                            + "; accepted: format 2 (Kafka 0.11 and later). Rewrite the topic on the source");
         }
         if (magic != 2) {
             throw corrupt("magic " + magic + " at byte " + position + "; accepted: 2");

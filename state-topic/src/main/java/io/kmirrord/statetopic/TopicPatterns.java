@@ -56,8 +56,7 @@ public final class TopicPatterns {
             } else if (patterns.size() < MOST_PATTERNS) {
                 patterns.put(text, compile(text));
             } else {
-                throw new BadPatternException(
-                        text, "it comes after " + MOST_PATTERNS + " others, and no more are read");
+                throw new BadPatternException(text, "it exceeds the limit of " + MOST_PATTERNS + " patterns");
             }
         }
         return new TopicPatterns(new LinkedHashSet<>(texts), literals, patterns);
@@ -79,10 +78,11 @@ public final class TopicPatterns {
         }
         if (!Printable.line(text).equals(text)) {
             // Readers of a record would see another text than was written.
-            throw new BadPatternException(Printable.line(text), "it has characters that cannot be printed");
+            throw new BadPatternException(Printable.line(text), "it contains unprintable characters");
         }
         if (steps(text) > MOST_STEPS) {
-            throw new BadPatternException(text, "its counts, such as {100}, multiply to more than can be matched");
+            throw new BadPatternException(
+                    text, "its repetition counts, such as {100}, multiply to more than the supported limit");
         }
         try {
             return Pattern.compile(text);

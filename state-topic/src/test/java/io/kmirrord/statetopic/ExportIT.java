@@ -98,11 +98,11 @@ final class ExportIT {
                     new Case(
                             file.replace("\"v\":1,\"clusterId\"", "\"v\":2,\"clusterId\""),
                             "version 2; accepted: 1 to 1"),
-                    new Case(file.lines().findFirst().orElseThrow(), "promises 1 records and 0 follow"),
+                    new Case(file.lines().findFirst().orElseThrow(), "declares 1 record, but the file has 0"),
                     new Case(file + "{\"key\":{}}\n", "line 3"),
                     new Case(file.replace("\"format\"", "\"form\""), "line 2"),
                     new Case(file.replace(topic.topicId().toString(), "short"), "topicId 'short'"),
-                    new Case(file.replace(topic.clusterId(), "elsewhere"), "the export is of cluster elsewhere"));
+                    new Case(file.replace(topic.clusterId(), "elsewhere"), "the export is from cluster elsewhere"));
             for (Case bad : cases) {
                 assertThatThrownBy(() -> StateExport.importInto(topic, tool, new StringReader(bad.file()), false))
                         .isInstanceOf(StateTopicException.class)

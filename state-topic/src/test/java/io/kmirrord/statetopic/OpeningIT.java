@@ -68,7 +68,7 @@ final class OpeningIT {
     void whatSomethingElseMadeIsRefused() {
         StateTopicConfig few = SHARED.config("few");
         SHARED.create(few.stateTopic(), 12, 3, COMPACT);
-        refused(few, true, Reason.WRONG_SETTINGS, "few-state has 12 partitions; accepted: 50");
+        refused(few, true, Reason.WRONG_SETTINGS, "few-state has 12 partitions; accepted: exactly 50");
 
         StateTopicConfig deletes = SHARED.config("deletes");
         SHARED.create(deletes.stateTopic(), 50, 3, Map.of("cleanup.policy", "delete"));
@@ -84,7 +84,7 @@ final class OpeningIT {
                     0,
                     "{\"type\":\"Magic\",\"v\":1}",
                     "{\"type\":\"Magic\",\"v\":1,\"format\":\"kmirrord\",\"formatVersion\":2}");
-            refused(foreign, true, Reason.FOREIGN_FORMAT, "newer format than 1");
+            refused(foreign, true, Reason.FOREIGN_FORMAT, "format newer than version 1");
         }
     }
 
@@ -95,7 +95,7 @@ final class OpeningIT {
         try (StateTopic topic = SHARED.open(config);
                 StateWriter writer = StateClients.transactionalWriter(config, topic, 1)) {
             assertThat(topic.stats().warnings())
-                    .anySatisfy(text -> assertThat(text).contains("of 1 replicas; 3 are possible"));
+                    .anySatisfy(text -> assertThat(text).contains("with 1 replica; 3 are possible"));
             Waiting.until(
                     "all replicas are in sync",
                     () -> SHARED.describe(config.stateTopic()).partitions().stream()
@@ -127,6 +127,6 @@ final class OpeningIT {
     void whereNobodyAnswersTheErrorSaysWhatToCheck() {
         int port = FreePorts.pick(1, new SecureRandom()).get(0);
         StateTopicConfig config = StateTopicConfig.of("127.0.0.1:" + port).withTimeout(Duration.ofSeconds(2));
-        refused(config, false, Reason.UNREACHABLE, "127.0.0.1:" + port, "Check that brokers run there");
+        refused(config, false, Reason.UNREACHABLE, "127.0.0.1:" + port, "Check that the brokers are running");
     }
 }

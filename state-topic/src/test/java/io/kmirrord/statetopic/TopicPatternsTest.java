@@ -59,7 +59,7 @@ final class TopicPatternsTest {
     void aPatternThatWouldTakeAllMemoryIsRefused(String pattern) {
         assertThatThrownBy(() -> TopicPatterns.parse(List.of(pattern)))
                 .isInstanceOf(BadPatternException.class)
-                .hasMessageContaining("multiply to more than can be matched");
+                .hasMessageContaining("multiply to more than the supported limit");
     }
 
     @Test
@@ -71,7 +71,7 @@ final class TopicPatternsTest {
         assertThatThrownBy(() -> TopicPatterns.parse(
                         names.stream().map(name -> name + ".*").toList()))
                 .hasMessageContaining("'t1000.*'")
-                .hasMessageContaining("no more are read");
+                .hasMessageContaining("exceeds the limit of");
     }
 
     /** The largest that are accepted fit the stack of any thread. */

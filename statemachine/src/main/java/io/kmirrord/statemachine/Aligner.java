@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.FollowedStart;
 import io.kmirrord.statemachine.decision.LocalLog;
 import io.kmirrord.statemachine.decision.PlannedCut;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +105,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
                 ? failed(new Failure(
                         FailureCode.TAIL_DIFFERS,
                         "the batch before offset " + confirming.agreed()
-                                + " is another at the source, by CRC; nothing was cut"))
+                                + " has a different CRC on the source; nothing was truncated"))
                 // Where one side has removed that batch, the limits of cuts and what is saved before them must do.
                 : decide(confirming.log(), confirming.decision());
     }
@@ -134,8 +135,8 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         PlannedCut pending = state.core().memory().plannedCut();
         if (at.base().recovery() && pending == null) {
             // Fetching again at once would only bring the same answer: wait, longer each time.
-            String detail = "the source diverged below " + log.leo() + ", but nothing of [" + log.logStart() + ".."
-                    + log.leo() + ") parts from it";
+            String detail = "the source reported a divergence below offset " + log.leo() + ", but no record in ["
+                    + log.logStart() + ".." + log.leo() + ") diverges from it";
             Failure unstable = new Failure(FailureCode.SOURCE_UNSTABLE, detail);
             return Entry.failed(new PartitionState.Mirroring(state.core()), unstable, now);
         }
@@ -169,8 +170,8 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
                 ? null
                 : new Failure(
                         FailureCode.CUT_OVER_LIMIT,
-                        log.leo() - seen + " records, [" + seen + ".." + log.leo()
-                                + "), were not shown when it was confirmed what may be cut: stop to keep them");
+                        "the confirmed truncation did not include " + Plural.of(log.leo() - seen, "record") + ", ["
+                                + seen + ".." + log.leo() + "): stop the topic to keep them");
     }
 
     /**

@@ -95,7 +95,7 @@ final class Entry {
     }
 
     static Failure gap(long leo, long sourceLogStart) {
-        return new Failure(FailureCode.GAP, "offsets " + leo + ".." + sourceLogStart + " are gone at the source");
+        return new Failure(FailureCode.GAP, "offsets " + leo + ".." + sourceLogStart + " were deleted on the source");
     }
 
     static Failure epochLimit(EpochLimitException e) {

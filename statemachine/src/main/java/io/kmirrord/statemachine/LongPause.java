@@ -21,15 +21,16 @@ public final class LongPause {
     public static Failure failure(Memory memory, long offset, long lastMs, long nowMs) {
         String since = (nowMs - Math.abs(memory.contactMs())) / 1_000 + " s ago";
         String why = memory.contactMs() < 0
-                ? "the copy began " + since
-                        + " and has not come to the source's end yet; raise delete.retention.ms there, which is "
+                ? "replication started " + since
+                        + " and has not caught up with the source yet; raise delete.retention.ms on the source, currently "
                         + lastMs + ", until it has"
-                : "the copy last held all that the source has " + since + "; delete.retention.ms is " + lastMs
-                        + " there";
+                : "the partition was last caught up with the source " + since + "; delete.retention.ms is " + lastMs
+                        + " on the source";
         return new Failure(
                 FailureCode.LONG_PAUSE,
-                "the source removed records from offset " + offset
-                        + " on before they were copied, maybe tombstones of keys " + "that live on here: " + why);
+                "the source deleted records from offset " + offset
+                        + " before they were replicated, possibly including tombstones for keys that still exist on the"
+                        + " destination: " + why);
     }
 
     static Step found(PartitionState.Mirroring state, Failure failure, Now now) {

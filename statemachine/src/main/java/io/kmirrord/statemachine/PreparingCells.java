@@ -62,7 +62,7 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
         if (expected != null && !expected.equals(event.sourceClusterId())) {
             return new Failure(
                     FailureCode.SOURCE_OTHER_CLUSTER,
-                    "cluster " + event.sourceClusterId() + " answered; expected: " + expected);
+                    "the source reports cluster id " + event.sourceClusterId() + "; expected: " + expected);
         }
         if (event.position() instanceof SourcePosition.Unreadable unreadable) {
             return new Failure(FailureCode.POSITION_UNREADABLE, unreadable.detail());
@@ -73,7 +73,7 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
         return event.position() instanceof SourcePosition.ReverseNotStopped reverse
                 ? new Failure(
                         FailureCode.REVERSE_NOT_STOPPED,
-                        "mirror " + reverse.mirror() + " at the source is " + reverse.state())
+                        "mirror " + reverse.mirror() + " on the source is " + reverse.state())
                 : null;
     }
 

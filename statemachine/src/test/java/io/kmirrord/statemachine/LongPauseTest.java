@@ -133,7 +133,7 @@ final class LongPauseTest {
     void aCopySlowerThanTombstonesLastIsNotBegunAnewForEver() {
         Walk walk = missed(begun(Settings.OnLongPause.FULL_COPY));
         assertThat(((PartitionState.Failed) walk.state()).failure().detail())
-                .contains("has not come to the source's end yet", "raise delete.retention.ms there");
+                .contains("has not caught up with the source yet", "raise delete.retention.ms on the source");
     }
 
     @Test

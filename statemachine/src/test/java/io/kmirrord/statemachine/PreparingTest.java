@@ -135,7 +135,8 @@ final class PreparingTest {
                 .result(id -> new Event.EpochAnswered(id, 2, 6))
                 .tail(Tail.EQUAL);
         assertThat(failure(walk)).isEqualTo(FailureCode.CUT_OVER_LIMIT);
-        assertThat(((Failed) walk.state()).failure().detail()).startsWith("1 records, [7..8),");
+        assertThat(((Failed) walk.state()).failure().detail())
+                .startsWith("the confirmed truncation did not include 1 record, [7..8)");
         walk.request(new DesiredState(1, 1, Desired.MIRRORING, true, true))
                 .position(new SourcePosition.Known(2, 6, 0), E)
                 .fenced()

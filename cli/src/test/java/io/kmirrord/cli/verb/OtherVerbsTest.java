@@ -358,7 +358,7 @@ final class OtherVerbsTest {
         var restored = other.run("state", "import", file.toString(), "-o", "json");
         assertThat(restored.exitCode()).as(restored.err()).isEqualTo(ExitCode.OK);
         assertThat(other.state.view().topics("west")).containsOnlyKeys("orders", "users");
-        refused(cluster, cluster.run("state", "import", file.toString()), CliError.IMPORT_REFUSED, "force it");
+        refused(cluster, cluster.run("state", "import", file.toString()), CliError.IMPORT_REFUSED, "use --force");
         Files.writeString(file, "nonsense\n");
         refused(cluster, cluster.run("state", "import", file.toString()), CliError.IMPORT_REFUSED, "line 1");
         refused(

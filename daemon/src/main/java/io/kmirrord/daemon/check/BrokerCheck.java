@@ -57,7 +57,7 @@ record BrokerCheck(WireClient client, Findings findings) {
                     findings.topic(
                             fetched.position().partition().topic(),
                             "READ",
-                            "the source answers " + fetched.error(),
+                            "the source returned " + fetched.error(),
                             READ);
                 }
             }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.check;
 
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ final class Findings {
     }
 
     String text() {
-        return details().isEmpty() ? summary : details().size() + " problems";
+        return details().isEmpty() ? summary : Plural.of(details().size(), "problem");
     }
 
     Map<String, String> details() {

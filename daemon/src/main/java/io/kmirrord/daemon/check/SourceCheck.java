@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,8 +75,8 @@ final class SourceCheck {
                 groups(admin);
                 acls(admin);
             }
-            findings.summary(
-                    names.size() + " topics, " + answer.brokers().size() + " brokers, cluster " + answer.clusterId());
+            findings.summary(Plural.of(names.size(), "topic") + ", "
+                    + Plural.of(answer.brokers().size(), "broker") + ", cluster " + answer.clusterId());
         } catch (ProfileException e) {
             findings.add(
                     "source profile", String.valueOf(e.getMessage()), FailureCode.SOURCE_PROFILE_UNUSABLE.remedy());
@@ -121,8 +122,8 @@ final class SourceCheck {
         if (!missing.isEmpty()) {
             findings.add(
                     "topics",
-                    "the source shows no topic that matches " + String.join(", ", missing),
-                    "correct the name, or grant DESCRIBE on its topics to the mirror's principal there");
+                    "the source lists no topic that matches " + String.join(", ", missing),
+                    "correct the name, or grant DESCRIBE on the source topics to the mirror's principal");
         }
         ClusterMetadata.Topic state = await(connection.client().metadata(TopicSelection.names(stateTopic)))
                 .topic(stateTopic);
@@ -131,8 +132,9 @@ final class SourceCheck {
         } else if (state != null && state.error() != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
             findings.add(
                     "topic " + stateTopic,
-                    "the source answers " + state.error() + " for it",
-                    "grant READ and DESCRIBE_CONFIGS on it to the mirror's principal, also if there is none yet");
+                    "the source returned " + state.error() + " for the topic",
+                    "grant READ and DESCRIBE_CONFIGS on the topic to the mirror's principal, even if the topic"
+                            + " does not exist yet");
         }
         return tried;
     }
@@ -190,7 +192,7 @@ final class SourceCheck {
         findings.add(
                 what,
                 PartitionFailures.of(problem).detail(),
-                "if records can be read: let the addresses that the brokers advertise be reachable from this host, as"
-                        + " sources.md says of address.map");
+                "if records can be fetched, make the brokers' advertised addresses reachable from this host;"
+                        + " see address.map in sources.md");
     }
 }

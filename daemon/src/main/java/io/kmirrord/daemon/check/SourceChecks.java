@@ -84,7 +84,7 @@ public final class SourceChecks implements StateTopic.Listener, AutoCloseable {
                 findings.details().isEmpty(), findings.text(), nodeId, nowMs.getAsLong(), findings.details());
         writer.write(List.of(new StateRecord(new RecordKey.RequestOutcome(key.mirror(), key.requestId()), outcome)))
                 .exceptionally(problem -> {
-                    LOG.warn("mirror {}: the outcome of a check was not written: {}", key.mirror(), problem.toString());
+                    LOG.warn("mirror {}: failed to write the outcome of a check: {}", key.mirror(), problem.toString());
                     return null;
                 });
     }
@@ -100,7 +100,8 @@ public final class SourceChecks implements StateTopic.Listener, AutoCloseable {
                     .run(mirror);
         } catch (SettingsException | BadPatternException e) {
             Findings findings = new Findings();
-            findings.add("settings", String.valueOf(e.getMessage()), "correct the mirror's settings");
+            findings.add(
+                    "settings", String.valueOf(e.getMessage()), "correct the mirror's settings with mirrorctl config");
             return findings;
         }
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.controller;
 
+import io.kmirrord.statemachine.settings.Plural;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
@@ -37,7 +38,9 @@ record BrokerDrain(
         return next.taken < MOST
                 ? next
                 : next.end(
-                        false, "gave " + next.taken + " ids, more than it can hold in stock, the last of them " + id);
+                        false,
+                        "it assigned " + Plural.of(next.taken, "id")
+                                + ", more than it can have preallocated; the last was " + id);
     }
 
     /** The broker refused. */
@@ -47,21 +50,21 @@ record BrokerDrain(
         }
         // A broker whose stock is used up says so until the controller has given it the next block.
         if (error == Errors.COORDINATOR_LOAD_IN_PROGRESS) {
-            return waits("it has no more ids until the controller gives it some");
+            return waits("it is waiting for a new block of producer ids from the controller");
         }
         return error.exception() instanceof RetriableException
-                ? waits("it answers " + error.name())
-                : end(false, "it answers " + error.name());
+                ? waits("it returned " + error.name())
+                : end(false, "it returned " + error.name());
     }
 
     /** The connection was refused, was lost, or is not made yet. */
     BrokerDrain unreachable() {
-        return waits("it cannot be reached");
+        return waits("it is unreachable");
     }
 
     /** The broker does not believe who the daemon is, or the other way round; repeated, that ends the same. */
     BrokerDrain unauthenticated(AuthenticationException problem) {
-        return end(false, "no connection to it can be authenticated: " + problem.getMessage());
+        return end(false, "authentication failed: " + problem.getMessage());
     }
 
     /** The broker does not know the request. */
@@ -74,8 +77,8 @@ record BrokerDrain(
         if (done) {
             return this;
         }
-        String why = waitsFor == null ? "it does not answer" : waitsFor;
-        return end(false, why + "; gave up after " + waitedMs + " ms and " + taken + " ids");
+        String why = waitsFor == null ? "it is not responding" : waitsFor;
+        return end(false, why + "; gave up after " + waitedMs + " ms and " + Plural.of(taken, "id"));
     }
 
     private BrokerDrain waits(String why) {

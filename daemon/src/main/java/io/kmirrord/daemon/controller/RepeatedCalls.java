@@ -97,8 +97,8 @@ final class RepeatedCalls {
         return problem instanceof BridgeException refusal && Frames.isUnknown(request, refusal)
                 ? new BridgeException(
                         ErrorCode.UNSUPPORTED_VERSION,
-                        "the storage bridge of this node is of an earlier release; restart the Kafka node, so that it loads "
-                                + "the one that is installed")
+                        "this node runs the storage bridge of an earlier release; restart the Kafka node to load the"
+                                + " installed one")
                 : problem;
     }
 }

@@ -105,7 +105,10 @@ public final class MirrorCoordinator implements AutoCloseable {
         if (!tombstones.isEmpty()) {
             parts.queue().then(parts.writer().write(tombstones), (done, problem) -> {
                 if (problem != null) {
-                    LOG.warn("{} old requests and outcomes stay for now: {}", tombstones.size(), problem.getMessage());
+                    LOG.warn(
+                            "failed to delete old requests and outcomes ({}): {}",
+                            tombstones.size(),
+                            problem.getMessage());
                 }
             });
         }

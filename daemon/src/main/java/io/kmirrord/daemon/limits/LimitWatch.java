@@ -79,7 +79,7 @@ public final class LimitWatch implements AutoCloseable {
         queue.then(read, (changed, problem) -> {
             if (changed == null) {
                 LOG.warn(
-                        "the daemon's file has changed and cannot be used, limits stay as they are: {}",
+                        "the daemon's configuration file changed and is invalid; keeping the current limits: {}",
                         problem == null ? null : problem.getMessage());
             } else {
                 changed.map(DaemonConfig::fetch).ifPresent(fetch -> {

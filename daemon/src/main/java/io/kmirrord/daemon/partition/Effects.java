@@ -95,7 +95,7 @@ final class Effects {
             return source.clusterId(partition)
                     .thenCompose(cluster -> salvage.save(partition, it, cluster.orElse(null)))
                     .thenApply(saved -> {
-                        LOG.warn("{}: {} bytes were saved before a cut", partition, saved.bytes());
+                        LOG.warn("{}: salvaged {} bytes before truncation", partition, saved.bytes());
                         return new Event.Salvaged(it.id(), saved.end(), saved.records(), saved.bytes());
                     });
         }

@@ -121,7 +121,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     @Override
     public void health(Health health) {
         if (health.state() == Health.State.LOST) {
-            LOG.error("the state topic is lost, nothing is done any more: {}", health.text());
+            LOG.error("the state topic is lost; the daemon has stopped all work: {}", health.text());
             parts.node().post(this::stopActing);
         }
     }
@@ -273,7 +273,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         wanted.removeAll(requested);
         parts.node().then(lookup.find(requested), (found, problem) -> {
             if (found == null) {
-                LOG.warn("what is recorded cannot be read, tries again: {}", String.valueOf(problem));
+                LOG.warn("failed to read the recorded state; retrying: {}", String.valueOf(problem));
                 wanted.addAll(requested);
                 parts.node().schedule(this::reconcileAgain, CHECK_AGAIN);
                 return;

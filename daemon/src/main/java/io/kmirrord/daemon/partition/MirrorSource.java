@@ -89,7 +89,7 @@ final class MirrorSource {
                 throw new CompletionException(new EffectFailure(
                         FailureCode.SOURCE_TOPIC_RECREATED,
                         "topic '" + partition.topic() + "' has id " + TopicIds.toText(topic.id())
-                                + " at the source; expected: "
+                                + " on the source; expected: "
                                 + TopicIds.toText(partition.id().topicId())));
             }
             return topic;
@@ -108,7 +108,7 @@ final class MirrorSource {
         return reported == null || reported.code() == FailureCode.SOURCE_TOPIC_DELETED
                 ? new EffectFailure(
                         FailureCode.SOURCE_UNREACHABLE,
-                        "the source does not know topic '" + partition.topic() + "', or denies access to it")
+                        "topic '" + partition.topic() + "' does not exist on the source, or access to it is denied")
                 : new EffectFailure(reported.code(), reported.detail());
     }
 
@@ -141,11 +141,11 @@ final class MirrorSource {
                 if (PartitionFailures.ofSource(fetched.error()) == FailureCode.SOURCE_UNAUTHORIZED) {
                     // As the source said it: a copy that compares its tail has to distinguish it from an error that
                     // passes.
-                    throw WireException.found(fetched.error(), "the source answers " + fetched.error());
+                    throw WireException.found(fetched.error(), "the source returned " + fetched.error());
                 }
                 if (fetched.error() != Errors.NONE) {
                     throw new CompletionException(
-                            SourceEffects.refused(fetched.error(), "the source answers " + fetched.error()));
+                            SourceEffects.refused(fetched.error(), "the source returned " + fetched.error()));
                 }
                 for (BatchHeader batch : RecordBatches.headers(fetched.records())) {
                     if (batch.lastOffset() >= offset) {

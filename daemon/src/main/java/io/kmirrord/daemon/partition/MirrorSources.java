@@ -49,7 +49,7 @@ final class MirrorSources implements AutoCloseable {
         return sources.getOrDefault(
                 mirror,
                 CompletableFuture.failedFuture(new EffectFailure(
-                        FailureCode.SOURCE_UNREACHABLE, "this daemon knows no mirror '" + mirror + "'")));
+                        FailureCode.SOURCE_UNREACHABLE, "mirror '" + mirror + "' is unknown to this daemon")));
     }
 
     boolean isKnown(String mirror) {
@@ -112,7 +112,11 @@ final class MirrorSources implements AutoCloseable {
     }
 
     private static void refuse(String name, CompletableFuture<MirrorSource> source, FailureCode code, String problem) {
-        LOG.error("mirror {}: its source is not connected to, the mirror can only be stopped: {}", name, problem);
+        LOG.error(
+                "mirror {}: cannot connect to the source; until this is corrected, the mirror can only be"
+                        + " stopped: {}",
+                name,
+                problem);
         source.completeExceptionally(new EffectFailure(code, problem));
     }
 
@@ -121,7 +125,7 @@ final class MirrorSources implements AutoCloseable {
         CompletableFuture<MirrorSource> source = sources.remove(mirror);
         if (source != null) {
             source.completeExceptionally(
-                    new EffectFailure(FailureCode.SOURCE_UNREACHABLE, "the connection to the source is made anew"));
+                    new EffectFailure(FailureCode.SOURCE_UNREACHABLE, "reconnecting to the source"));
         }
         MirrorRuntime runtime = runtimes.remove(mirror);
         if (runtime != null) {
@@ -143,7 +147,7 @@ final class MirrorSources implements AutoCloseable {
                 CompletableFuture.supplyAsync(parts.sources()::digests, parts.io());
         parts.node().then(read, (digests, problem) -> {
             if (digests == null) {
-                LOG.warn("the source profiles cannot be checked, tries again", problem);
+                LOG.warn("failed to check the source profiles; retrying", problem);
             } else {
                 List.copyOf(mirrors.get()).stream()
                         .filter(info -> isOutdated(info, digests))

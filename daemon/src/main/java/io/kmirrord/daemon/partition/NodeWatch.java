@@ -75,7 +75,7 @@ public final class NodeWatch implements BridgeClient.WatchListener {
     private void disconnected() {
         if (connected) {
             connected = false;
-            LOG.warn("bridge connection lost; connects again for ever");
+            LOG.warn("bridge connection lost; retrying indefinitely");
         }
         Map<TopicIdPartition, LocalLeadership> changes = new HashMap<>();
         led.keySet().forEach(partition -> changes.put(partition, lost(partition)));

@@ -136,7 +136,7 @@ final class PartitionActor {
         StateName before = state.name();
         StateName after = step.next().name();
         if (step.outcome() == Step.Outcome.REJECT) {
-            LOG.error("{} {}: {}; this is a defect of kmirrord, please report it", partition, before, step.reason());
+            LOG.error("{} {}: {}; this is a bug in kmirrord, please report it", partition, before, step.reason());
         } else if (before == after || step.outcome() == Step.Outcome.IGNORE) {
             LOG.debug("{} {}: {} ({})", partition, after, step.reason(), event);
         } else if (step.next() instanceof PartitionState.Failed failed && isError(failed)) {
@@ -170,7 +170,7 @@ final class PartitionActor {
         }
         if (effect instanceof Effect.ReportGap gap) {
             LOG.error(
-                    "{} gap: offsets {} to {} were removed at the source before they were copied",
+                    "{} gap: offsets {} to {} were deleted on the source before they were replicated",
                     partition,
                     gap.fromOffset(),
                     gap.toOffset());
@@ -293,7 +293,7 @@ final class PartitionActor {
     private static Failure failure(Throwable problem) {
         Failure failure = problem instanceof EffectFailure known ? known.failure() : PartitionFailures.of(problem);
         if (failure.code() == FailureCode.UNEXPECTED) {
-            LOG.warn("an effect failed in a way that has no code", problem);
+            LOG.warn("an operation failed with an unexpected error; please report it", problem);
         }
         return failure;
     }

@@ -111,8 +111,8 @@ final class Salvage {
         if (next <= from && from < records.logEndOffset()) {
             throw new CompletionException(new EffectFailure(
                     FailureCode.SALVAGE_FAILED,
-                    partition + " ends at " + records.logEndOffset() + ", but nothing can be read from " + from
-                            + " on; check the broker's disk"));
+                    partition + " ends at offset " + records.logEndOffset() + ", but nothing can be read from offset "
+                            + from + "; check the broker's disk"));
         }
         return next;
     }

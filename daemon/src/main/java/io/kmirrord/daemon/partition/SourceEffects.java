@@ -122,7 +122,7 @@ final class SourceEffects {
 
     private static void check(Errors error, String what) {
         if (error != Errors.NONE) {
-            throw new CompletionException(refused(error, what + " cannot be had: " + error));
+            throw new CompletionException(refused(error, "cannot get the " + what + ": " + error));
         }
     }
 
@@ -222,8 +222,8 @@ final class SourceEffects {
         if (first.tail() == Tail.DIFFERENT) {
             throw new CompletionException(new EffectFailure(
                     FailureCode.SOURCE_TOPIC_RECREATED,
-                    "the first batch that both have is another at the source, which has no topic ids: the topic was deleted and "
-                            + "created anew there"));
+                    "the first common batch differs on the source, which has no topic ids: the source topic was"
+                            + " deleted and recreated"));
         }
     }
 

@@ -84,7 +84,7 @@ final class SourcePositions implements AutoCloseable {
             }
             if (error != Errors.NONE) {
                 return CompletableFuture.completedFuture(
-                        unreadable.apply(text("the source answers " + error + " for it")));
+                        unreadable.apply(text("the source returned " + error + " for it")));
             }
             CompletableFuture<StateTopic> opening = topic();
             return opening.thenCompose(topic -> {

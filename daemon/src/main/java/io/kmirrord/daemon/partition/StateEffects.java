@@ -61,9 +61,9 @@ final class StateEffects {
                 later(TIDY_AFTER_MS, () -> tidy(partition.id(), recorded));
                 done.complete(Optional.empty());
             } else if (isFinal(problem)) {
-                warn(partition, "the state cannot be written any more", problem);
+                warn(partition, "the state can no longer be written", problem);
             } else {
-                warn(partition, "the state was not written, tries again", problem);
+                warn(partition, "failed to write the state; retrying", problem);
                 later(RETRY_MS, () -> write(partition, record, recorded, done));
             }
         });

@@ -71,15 +71,14 @@ final class BeginRules {
                 head,
                 FailureCode.SOURCE_TOPIC_RECREATED,
                 "the batch before offset " + log.end()
-                        + " is another at the source, which has no topic ids: the topic was "
-                        + "deleted and created anew there");
+                        + " differs on the source, which has no topic ids: the source topic was deleted and recreated");
     }
 
     static CopyStep diverged(Recovery recovery, Head head, LogEnd log, int epoch, long endOffset) {
         String source = epoch < 0
-                ? "the source knows no leader epoch at or below " + log.lastEpoch()
-                : "the source ends leader epoch " + epoch + " at offset " + endOffset;
-        String what = source + ", the copy holds epoch " + log.lastEpoch() + " up to offset " + log.end();
+                ? "the source has no leader epoch at or below " + log.lastEpoch()
+                : "leader epoch " + epoch + " ends at offset " + endOffset + " on the source";
+        String what = source + ", but the destination has epoch " + log.lastEpoch() + " up to offset " + log.end();
         // Where they part at the first offset of the copy, the source has lost all of it: no election does that.
         Divergence kind = endOffset <= log.start() ? Divergence.SHORTER : Divergence.EPOCHS;
         return recovery.end(head, new CopyReport.Diverged(kind, what), what);
@@ -90,20 +89,21 @@ final class BeginRules {
         Head head = state.head();
         LogEnd log = state.log();
         if (offsets.latest() < log.end()) {
-            String what = "the source ends at offset " + offsets.latest() + ", below " + log.end() + " of the copy";
+            String what = "the source ends at offset " + offsets.latest() + ", below the destination's log end offset "
+                    + log.end();
             return recovery.end(head, new CopyReport.Diverged(Divergence.SHORTER, what), what);
         }
         if (offsets.earliest() <= log.end()) {
             return recovery.doubt(
                     head,
                     FailureCode.SOURCE_UNSTABLE,
-                    "offset " + log.end() + " was out of range, but the source holds " + offsets.earliest() + " to "
-                            + offsets.latest(),
+                    "offset " + log.end() + " was out of range, but the source has offsets " + offsets.earliest()
+                            + " to " + offsets.latest(),
                     random);
         }
         return recovery.end(
                 head,
                 new CopyReport.Gap(log.end(), offsets.earliest()),
-                "the source starts at offset " + offsets.earliest() + ", the copy ends at " + log.end());
+                "the source starts at offset " + offsets.earliest() + ", but the destination ends at " + log.end());
     }
 }

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.settings.Plural;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out whether the source's view blocks one partition. Pure. */
@@ -29,8 +30,9 @@ public final class Blockers {
     public static Failure remoteStorage(String topic) {
         return new Failure(
                 FailureCode.TIERED_STORAGE,
-                "topic '" + topic + "' has remote.storage.enable=true at the destination: records that lie in remote"
-                        + " storage can neither be compared nor cut");
+                "topic '" + topic
+                        + "' has remote.storage.enable=true on the destination: records in remote storage cannot be"
+                        + " compared or truncated");
     }
 
     private static @Nullable Failure blocker(
@@ -45,7 +47,7 @@ public final class Blockers {
         if (clusterId != null && view.clusterId() != null && !clusterId.equals(view.clusterId())) {
             return new Failure(
                     FailureCode.SOURCE_OTHER_CLUSTER,
-                    "cluster " + view.clusterId() + " answered; expected: " + clusterId);
+                    "the source reports cluster id " + view.clusterId() + "; expected: " + clusterId);
         }
         if (source == null) {
             return view.unavailable().get(topic);
@@ -53,10 +55,11 @@ public final class Blockers {
         if (!source.id().equals(partition.topicId())) {
             return new Failure(
                     FailureCode.SOURCE_TOPIC_RECREATED,
-                    "the topic has id " + TopicIds.toText(partition.topicId()) + " here and "
+                    "the topic has id " + TopicIds.toText(partition.topicId()) + " on the destination and "
                             + TopicIds.toText(source.id())
-                            + (source.kafkaId() ? "" : " (made from cluster id and name)")
-                            + " at the source: it was created anew there, or by somebody else here");
+                            + (source.kafkaId() ? "" : " (derived from the cluster id and topic name)")
+                            + " on the source: it was recreated on the source, or created on the destination outside this"
+                            + " mirror");
         }
         if (!source.partitions().containsKey(partition.partition())) {
             return missingPartition(source);
@@ -68,6 +71,6 @@ public final class Blockers {
     public static Failure missingPartition(SourceTopic source) {
         return new Failure(
                 FailureCode.SOURCE_PARTITION_MISSING,
-                "the source has only " + source.partitions().size() + " partitions of the topic");
+                "the source topic has only " + Plural.of(source.partitions().size(), "partition"));
     }
 }

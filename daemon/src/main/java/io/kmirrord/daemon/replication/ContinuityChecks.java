@@ -133,13 +133,13 @@ final class ContinuityChecks {
 
     private static @Nullable String doubt(Proof proof, BatchHeader ours, FetchedPartition answer) {
         if (answer.error() != Errors.NONE || answer.divergingEpoch() != null) {
-            return "the source answers " + answer.error() + " for it";
+            return "the source returned " + answer.error() + " for it";
         }
         try {
             List<BatchHeader> theirs = RecordBatches.headers(answer.records());
             boolean differs = theirs.isEmpty()
                     || LastBatch.compare(ours, theirs.get(0), proof.last.compacted()) == Tail.DIFFERENT;
-            return differs ? "it is another one at the source now" : null;
+            return differs ? "that batch has changed on the source" : null;
         } catch (WireException e) {
             return String.valueOf(e.getMessage());
         }
@@ -152,8 +152,8 @@ final class ContinuityChecks {
                 new CopyEvent.SourceFailed(
                         proof.data.append().attempt(),
                         error,
-                        "what follows offset " + proof.data.append().expectedEnd()
-                                + " is not proved to follow the batch before: " + why),
+                        "cannot verify that the data at offset "
+                                + proof.data.append().expectedEnd() + " follows the previous batch: " + why),
                 0);
     }
 

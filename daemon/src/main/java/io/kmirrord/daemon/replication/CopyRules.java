@@ -43,7 +43,7 @@ final class CopyRules {
             return BeginRules.diverged(recovery, head, progress.log(), diverged.epoch(), diverged.endOffset());
         }
         if (outcome instanceof CopyEvent.TombstonesMissed missed) {
-            String what = "the source removed records from offset " + missed.offset() + " on before they were copied";
+            String what = "the source deleted records from offset " + missed.offset() + " before they were replicated";
             return recovery.end(head, new CopyReport.TombstonesMissed(missed.offset()), what);
         }
         if (outcome instanceof CopyEvent.SourceFailed failed) {
@@ -80,8 +80,8 @@ final class CopyRules {
             return recovery.doubt(
                     head,
                     FailureCode.CORRUPT_DATA,
-                    "the source answered a batch that ends at offset " + batches.firstLastOffset() + " for a fetch at "
-                            + end,
+                    "the source returned a batch that ends at offset " + batches.firstLastOffset()
+                            + " for a fetch at offset " + end,
                     random);
         }
         if (batches.highestEpoch() > sourceEpoch) {
@@ -90,8 +90,8 @@ final class CopyRules {
             return recovery.doubt(
                     head,
                     FailureCode.CORRUPT_EPOCH,
-                    "batch with leader epoch " + batches.highestEpoch() + " above " + sourceEpoch
-                            + " of the source after offset " + end + "; no checksum covers the epoch",
+                    "a batch after offset " + end + " has leader epoch " + batches.highestEpoch()
+                            + ", above the source's leader epoch " + sourceEpoch + "; no checksum covers the epoch",
                     random);
         }
         CopyEffect append = new CopyEffect.Append(head.attempt(), progress.log().token(), end);
@@ -123,13 +123,13 @@ final class CopyRules {
         Head head = given.next();
         return CopyStep.move(
                 new Beginning(head, Stage.OFFSETS, log),
-                "offset " + log.end() + " is out of range at the source",
+                "offset " + log.end() + " is out of range on the source",
                 new CopyEffect.StopFetch(),
                 new CopyEffect.ListOffsets(head.attempt(), head.source().epoch()));
     }
 
     private CopyStep unusable(Head head, LogEnd log, CopyEvent.Unusable unusable, RandomGenerator random) {
-        String what = "data of the source at offset " + log.end() + ": " + unusable.message();
+        String what = "source data at offset " + log.end() + ": " + unusable.message();
         return unusable.code() == FailureCode.OLD_MESSAGE_FORMAT
                 ? recovery.fail(head, unusable.code(), what)
                 : recovery.doubt(head, unusable.code(), what, random);

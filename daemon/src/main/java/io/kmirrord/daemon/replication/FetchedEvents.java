@@ -39,7 +39,7 @@ final class FetchedEvents {
                 return new CopyEvent.Unusable(
                         attempt,
                         FailureCode.CORRUPT_DATA,
-                        "the offsets of its batches do not rise, or are above " + BatchRange.MOST_OFFSET);
+                        "its batch offsets do not increase, or exceed " + BatchRange.MOST_OFFSET);
             }
             Optional<String> unsafe = BatchCheck.control(answer.records(), headers);
             if (unsafe.isPresent()) {
@@ -55,7 +55,7 @@ final class FetchedEvents {
                 return new CopyEvent.Unusable(
                         attempt,
                         FailureCode.CORRUPT_DATA,
-                        "its batches jump up to offset " + range.nextOffset() + ", above the high watermark "
+                        "its batches jump to offset " + range.nextOffset() + ", above the high watermark "
                                 + answer.highWatermark() + "; no checksum covers the offset");
             }
             // A broker notes the high watermark before it reads: what became readable between lies above it.

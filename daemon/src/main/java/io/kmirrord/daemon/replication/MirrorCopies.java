@@ -277,7 +277,7 @@ public final class MirrorCopies implements AutoCloseable {
                 queue.post(() -> runner.last(last));
                 sink.accept(new CopyEvent.TailChecked(attempt, checked.epoch(), checked.endOffset(), last.tail()));
             } else {
-                String why = problem == null ? "no answer" : Problems.text(problem);
+                String why = problem == null ? "no response" : Problems.text(problem);
                 Errors error = problem != null && Problems.unwrap(problem) instanceof WireException wire
                         ? PartitionFailures.code(wire)
                         : Errors.NONE;

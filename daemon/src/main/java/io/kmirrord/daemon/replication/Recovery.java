@@ -22,12 +22,12 @@ final class Recovery {
     }
 
     CopyStep refused(Head head, CopyEvent.Refused refusal, RandomGenerator random) {
-        String what = refusal.operation() + " refused, " + refusal.code() + ": " + refusal.message();
+        String what = refusal.operation() + " rejected, " + refusal.code() + ": " + refusal.message();
         return react(Reaction.to(refusal.code()), head, PartitionFailures.ofBridge(refusal.code(), what), random);
     }
 
     CopyStep unanswered(Head head, CopyEvent.Unanswered lost, RandomGenerator random) {
-        String what = lost.operation() + " not answered: " + lost.message();
+        String what = "no response to " + lost.operation() + ": " + lost.message();
         return react(Reaction.WAIT, head, new Failure(FailureCode.BRIDGE_UNAVAILABLE, what), random);
     }
 
@@ -74,9 +74,7 @@ final class Recovery {
             case REFRESH, OFFSETS -> wait(failed, what, true, random);
             case DOUBT -> doubted(head.doubted(), failure, random);
             case AGAIN ->
-                failed.failures() == 1
-                        ? beginAgain(failed, "begins again: " + what)
-                        : wait(failed, what, false, random);
+                failed.failures() == 1 ? beginAgain(failed, "restarting: " + what) : wait(failed, what, false, random);
             case FAIL -> fail(head, failure.code(), what);
         };
     }
@@ -96,6 +94,6 @@ final class Recovery {
         }
         effects.add(new CopyEffect.Schedule(head.attempt(), delayMs));
         // Without the delay: the same reason is logged, and reported, once.
-        return new CopyStep(new Waiting(head), effects, "tries again: " + what);
+        return new CopyStep(new Waiting(head), effects, "retrying: " + what);
     }
 }

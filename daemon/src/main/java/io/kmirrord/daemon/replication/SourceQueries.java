@@ -85,6 +85,6 @@ final class SourceQueries {
         Throwable cause = problem == null ? null : Problems.unwrap(problem);
         Errors code = cause instanceof WireException wire ? PartitionFailures.code(wire) : Errors.NONE;
         return new CopyEvent.SourceFailed(
-                attempt, code, what + ": " + (cause == null ? "no answer for the partition" : cause.getMessage()));
+                attempt, code, what + ": " + (cause == null ? "no response for the partition" : cause.getMessage()));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.salvage;
 
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -50,7 +51,8 @@ final class Prune {
                 new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
                 new RecordValue.Outcome(
                         failed == 0,
-                        deleted + " of " + request.salvageIds().size() + " salvages are deleted",
+                        "deleted " + deleted + " of "
+                                + Plural.of(request.salvageIds().size(), "salvage"),
                         store.owner().nodeId(),
                         store.nowMs(),
                         details));

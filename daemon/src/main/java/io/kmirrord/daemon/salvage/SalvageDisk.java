@@ -17,9 +17,9 @@ record SalvageDisk(Path dir, FreeSpace space) {
     void refuseLogDir() throws SalvageException {
         for (Path above = dir; above != null; above = above.getParent()) {
             if (Files.exists(above.resolve(LOG_DIR_MARK))) {
-                throw new SalvageException(
-                        "it lies in " + above + ", a log directory of a broker, which would not start"
-                                + " any more; set salvage.dir to another folder");
+                throw new SalvageException("it is inside " + above
+                        + ", a broker's log directory, and would prevent that broker from starting; set salvage.dir to"
+                        + " another directory");
             }
         }
     }
@@ -32,10 +32,10 @@ record SalvageDisk(Path dir, FreeSpace space) {
     void require(long bytes) throws IOException {
         long free = space.usableBytes(dir);
         if (free - RESERVE_BYTES < bytes) {
-            throw new SalvageException(free + " bytes are free there, " + (bytes + RESERVE_BYTES) + " are needed: "
-                    + bytes + " to save and " + RESERVE_BYTES
-                    + " that stay free. Free space, delete salvages that nobody"
-                    + " needs (mirrorctl salvage list, mirrorctl salvage prune), or set salvage.dir to another disk");
+            throw new SalvageException(free + " bytes are free, but " + (bytes + RESERVE_BYTES) + " are needed: "
+                    + bytes + " for the records and " + RESERVE_BYTES
+                    + " as a reserve. Free disk space, delete salvages that are no longer needed (mirrorctl salvage"
+                    + " list, mirrorctl salvage prune), or set salvage.dir to another disk");
         }
     }
 }

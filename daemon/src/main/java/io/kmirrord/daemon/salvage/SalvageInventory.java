@@ -105,9 +105,7 @@ public final class SalvageInventory {
     private void ended(@Nullable Void nothing, @Nullable Throwable problem) {
         running = false;
         if (problem != null) {
-            LOG.warn(
-                    "the inventory of salvages in the state topic is not up to date, tries again: {}",
-                    problem.toString());
+            LOG.warn("failed to update the salvage inventory in the state topic; retrying: {}", problem.toString());
             within(RETRY);
         } else if (again) {
             again = false;

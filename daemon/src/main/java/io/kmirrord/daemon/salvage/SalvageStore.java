@@ -97,7 +97,7 @@ public final class SalvageStore {
         String mirror = subject.partition().mirror();
         if (!Names.isMirror(mirror) || !Names.isTopic(subject.topic())) {
             throw new SalvageException("mirror '" + Printable.line(mirror) + "' and topic '"
-                    + Printable.line(subject.topic()) + "' are no names for a folder below " + dir);
+                    + Printable.line(subject.topic()) + "' do not form a valid directory name under " + dir);
         }
         return dir.resolve(mirror).resolve(subject.folder());
     }
@@ -117,7 +117,7 @@ public final class SalvageStore {
         try {
             leftovers.removeBeside(file);
         } catch (IOException e) {
-            LOG.warn("what is left of {} could not be removed; the next salvage of its partition tries again", file, e);
+            LOG.warn("failed to remove the remains of {}; the next salvage of its partition retries", file, e);
         }
     }
 
@@ -178,12 +178,12 @@ public final class SalvageStore {
                 return null;
             }
             if (Files.size(file) != said.value().bytes()) {
-                throw new IOException(file + " has " + Files.size(file) + " bytes, its manifest says "
+                throw new IOException(file + " has " + Files.size(file) + " bytes, but its manifest specifies "
                         + said.value().bytes());
             }
             return new SalvageManifest(said.key(), at(said.value(), owner.host(), file.toString()));
         } catch (IOException e) {
-            LOG.error("{} is no whole salvage and is not listed: {}", file, e.toString());
+            LOG.error("{} is not a complete salvage and is not listed: {}", file, e.toString());
             return null;
         }
     }

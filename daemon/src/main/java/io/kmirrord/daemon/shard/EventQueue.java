@@ -105,7 +105,7 @@ public final class EventQueue implements AutoCloseable {
             try {
                 event.run();
             } catch (RuntimeException | AssertionError e) {
-                LOG.error("an event failed; this is a defect of kmirrord, please report it", e);
+                LOG.error("an event failed; this is a bug in kmirrord, please report it", e);
             }
         };
     }

@@ -125,9 +125,9 @@ public final class TaskThread implements AutoCloseable {
         Failure now = new Failure(before == null ? 1 : before.number() + 1, String.valueOf(problem.getMessage()));
         boolean same = before != null && before.why().equals(now.why());
         if (!same && problem instanceof NoAnswerException) {
-            LOG.warn("{}: {}: {}; tries again", owner, task.name(), now.why());
+            LOG.warn("{}: {}: {}; retrying", owner, task.name(), now.why());
         } else if (!same) {
-            LOG.error("{}: {} failed; this is a defect of kmirrord, please report it", owner, task.name(), problem);
+            LOG.error("{}: {} failed; this is a bug in kmirrord, please report it", owner, task.name(), problem);
         }
         failures.put(task, now);
         return task.backoff().delay(now.number(), ThreadLocalRandom.current());

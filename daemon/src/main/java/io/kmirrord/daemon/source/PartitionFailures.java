@@ -88,7 +88,7 @@ public final class PartitionFailures {
         }
         if (cause instanceof TimeoutException) {
             // Of CompletableFuture.orTimeout, which has no text. Only answers of a source are limited by it here.
-            return new Failure(FailureCode.SOURCE_UNREACHABLE, "the source did not answer in time");
+            return new Failure(FailureCode.SOURCE_UNREACHABLE, "the source did not respond in time");
         }
         return cause instanceof java.io.IOException
                 ? new Failure(FailureCode.BRIDGE_UNAVAILABLE, text)

@@ -60,7 +60,7 @@ public final class SourceViews {
                 if (nowMs - denial.sinceMs() >= believedAfterMs && denial.answers() >= believedAfterAnswers) {
                     unavailable.put(
                             name,
-                            new Failure(FailureCode.SOURCE_TOPIC_DELETED, "the topic does not exist at the source"));
+                            new Failure(FailureCode.SOURCE_TOPIC_DELETED, "the topic does not exist on the source"));
                 } else if (known != null) {
                     topics.put(name, known);
                 }
@@ -71,7 +71,7 @@ public final class SourceViews {
                         name,
                         new Failure(
                                 PartitionFailures.ofSource(topic.error()),
-                                "the source answers " + topic.error() + " for the topic"));
+                                "the source returned " + topic.error() + " for the topic"));
             }
         }
         return new SourceView(topics, unavailable, denied, null, answer.clusterId());

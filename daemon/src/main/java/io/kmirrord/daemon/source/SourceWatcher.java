@@ -168,7 +168,7 @@ public final class SourceWatcher {
     private void failed(@Nullable Throwable problem) {
         String text = String.valueOf(problem == null ? null : problem.getMessage());
         if (!text.equals(lastProblem)) {
-            LOG.warn("source metadata cannot be had, asks again each {} ms: {}", interval.toMillis(), text);
+            LOG.warn("failed to fetch source metadata; retrying every {} ms: {}", interval.toMillis(), text);
             lastProblem = text;
         }
         if (problem instanceof WireException wire && isFinal(wire)) {

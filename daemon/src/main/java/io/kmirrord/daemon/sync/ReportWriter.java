@@ -61,10 +61,7 @@ public record ReportWriter(MirrorState state, String subject) {
             state.write(records.get());
         } catch (NoAnswerException e) {
             LOG.warn(
-                    "mirror {}: what of its {} is skipped was not recorded: {}",
-                    state.mirror(),
-                    subject,
-                    e.getMessage());
+                    "mirror {}: failed to record which {} are not synced: {}", state.mirror(), subject, e.getMessage());
         }
     }
 }

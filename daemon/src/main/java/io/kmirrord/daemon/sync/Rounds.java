@@ -79,7 +79,7 @@ public final class Rounds {
 
     private void complain(String why) {
         if (!why.equals(lastProblem)) {
-            LOG.warn("{} are not synced, tries again: {}", name, why);
+            LOG.warn("{} are not synced; retrying: {}", name, why);
             lastProblem = why;
             failed.accept(why);
         }

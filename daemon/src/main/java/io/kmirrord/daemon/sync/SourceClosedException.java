@@ -6,6 +6,6 @@ public final class SourceClosedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public SourceClosedException() {
-        super("the connection to the source was closed, as the mirror has other settings by now");
+        super("the connection to the source was closed because the mirror's settings changed");
     }
 }

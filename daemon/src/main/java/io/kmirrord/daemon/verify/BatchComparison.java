@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.verify;
 
 import io.kmirrord.protocol.BatchHeader;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.verify.CopyDifference;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ final class BatchComparison {
                     add(
                             Math.min(a.baseOffset(), b.baseOffset()),
                             next - 1,
-                            "a batch with offsets " + b.baseOffset() + " to " + b.lastOffset() + ", at the source "
+                            "a batch with offsets " + b.baseOffset() + " to " + b.lastOffset() + ", on the source "
                                     + a.baseOffset() + " to " + a.lastOffset());
                     // What follows on either side may have begun before: it is read again from there.
                     return next;
@@ -88,9 +89,9 @@ final class BatchComparison {
             } else {
                 BatchHeader only = Objects.requireNonNull(b);
                 if (there.end() <= only.lastOffset()) {
-                    return beside(only, there, next, "at the source ");
+                    return beside(only, there, next, "on the source ");
                 }
-                alone(only, "not at the source");
+                alone(only, "not on the source");
                 next = only.nextOffset();
                 j++;
             }
@@ -123,7 +124,7 @@ final class BatchComparison {
         long end = Math.max(next, Math.min(there.end(), here.end()));
         String damage = !here.damage().isEmpty()
                 ? here.damage()
-                : !there.damage().isEmpty() ? "at the source " + there.damage() : "";
+                : !there.damage().isEmpty() ? "on the source " + there.damage() : "";
         if (end > from || damage.isEmpty()) {
             return end;
         }
@@ -151,8 +152,8 @@ final class BatchComparison {
                     a.baseOffset(),
                     a.lastOffset(),
                     records.onOneSide() > 0
-                            ? records.onOneSide() + " records that only one of both has"
-                            : "the same records in other bytes");
+                            ? Plural.of(records.onOneSide(), "record") + " present on only one side"
+                            : "the same records, encoded differently");
         }
     }
 
@@ -170,6 +171,6 @@ final class BatchComparison {
     }
 
     private static String differs(String what, long there, long here) {
-        return what + " " + here + ", at the source " + there;
+        return what + " " + here + ", on the source " + there;
     }
 }

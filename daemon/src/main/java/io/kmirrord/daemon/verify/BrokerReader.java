@@ -70,10 +70,10 @@ final class BrokerReader implements AutoCloseable {
     private LogPart part(FetchedPartition answer) {
         Errors error = answer.error();
         if (error == Errors.CORRUPT_MESSAGE || error == Errors.UNKNOWN_SERVER_ERROR) {
-            return nothing("damaged: the broker answers " + error);
+            return nothing("damaged: the broker returned " + error);
         }
         if (error != Errors.NONE) {
-            throw WireException.found(error, name + " answers " + error);
+            throw WireException.found(error, name + " returned " + error);
         }
         logStart = answer.logStartOffset();
         highWatermark = answer.highWatermark();

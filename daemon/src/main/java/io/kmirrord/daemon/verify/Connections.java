@@ -70,7 +70,7 @@ final class Connections implements AutoCloseable {
     }
 
     Found here(TopicPartition partition) throws InterruptedException {
-        return find(here, "this cluster", partition);
+        return find(here, "the destination", partition);
     }
 
     private static Found find(WireClient client, String name, TopicPartition partition) throws InterruptedException {
@@ -92,7 +92,7 @@ final class Connections implements AutoCloseable {
     }
 
     private static WireException answered(Errors error, String name, TopicPartition partition) {
-        return WireException.found(error, name + " answers " + error + " for " + partition);
+        return WireException.found(error, name + " returned " + error + " for " + partition);
     }
 
     /** Returns why this host may not read a topic of the source, null if it may. */
@@ -115,7 +115,8 @@ final class Connections implements AutoCloseable {
     /** Reads at one of the brokers here, leader or follower. */
     ReplicaReader replica(int nodeId, Found found) {
         return readers.computeIfAbsent(
-                        nodeId, id -> new BrokerReader("broker " + id + " here", here.openSession(id, options)))
+                        nodeId,
+                        id -> new BrokerReader("broker " + id + " of the destination", here.openSession(id, options)))
                 .of(found.partition());
     }
 
@@ -131,7 +132,7 @@ final class Connections implements AutoCloseable {
         if (configs == null) {
             throw WireException.found(
                     Errors.TOPIC_AUTHORIZATION_FAILED,
-                    "there are differences, and " + POLICY + " of the topic cannot be read: " + answer.refusal());
+                    "differences were found, but the topic's " + POLICY + " cannot be read: " + answer.refusal());
         }
         return configs.isCompacted();
     }

@@ -100,13 +100,13 @@ record LogPart(ByteBuffer bytes, long logStart, long highWatermark, String damag
     private static String problem(
             ByteBuf all, BatchHeader header, long end, boolean first, @Nullable BatchHeader next) {
         if (!RecordBatches.checksumFits(all, header)) {
-            return "damaged: the checksum of the batch does not fit";
+            return "damaged: the batch checksum does not match";
         }
         boolean ahead = next != null && next.baseOffset() <= header.baseOffset() && next.baseOffset() >= end;
         boolean fits = !ahead && (header.baseOffset() >= end || first) && header.lastOffsetDelta() >= 0;
         return fits
                 ? ""
-                : "damaged: the batch says that its offsets are " + header.baseOffset() + " to " + header.lastOffset();
+                : "damaged: the batch header declares offsets " + header.baseOffset() + " to " + header.lastOffset();
     }
 
     /** Returns the bytes of one of its batches. */

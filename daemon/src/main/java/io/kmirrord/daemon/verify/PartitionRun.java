@@ -98,7 +98,7 @@ final class PartitionRun {
             }
             pass = pass.advanced(step.next(), step.bytes(), step.excused(), step.differences());
             if (pass.differing() >= MOST_DIFFERENCES) {
-                return pass.hindered(MOST_DIFFERENCES + " differences, not compared from offset " + pass.to() + " on");
+                return pass.hindered(MOST_DIFFERENCES + " differences; not compared from offset " + pass.to());
             }
             host.readFromSource(step.bytes());
         }

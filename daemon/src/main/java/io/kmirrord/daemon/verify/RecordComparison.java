@@ -40,7 +40,7 @@ final class RecordComparison {
                 } else {
                     String differs = differs(a, b);
                     if (differs != null) {
-                        return new Result("record " + a.offset() + " has another " + differs, onOneSide);
+                        return new Result("record " + a.offset() + " has a different " + differs, onOneSide);
                     }
                     a = next(there);
                     b = next(here);

@@ -100,7 +100,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
                 try {
                     pause = round();
                 } catch (RuntimeException e) {
-                    LOG.warn("comparing copies with their source was interrupted, tries again: {}", e.toString());
+                    LOG.warn("verification was interrupted; retrying: {}", e.toString());
                 }
                 if (changes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                     changes.drainPermits();
@@ -151,7 +151,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
                 }
             }
         } catch (ProfileException | IllegalArgumentException e) {
-            LOG.warn("mirror {}: its copies are not compared with the source: {}", mirror, e.getMessage());
+            LOG.warn("mirror {}: its partitions are not being verified against the source: {}", mirror, e.getMessage());
             for (VerifyPlan.Due one : due) {
                 results.hindered(
                         one,

@@ -48,20 +48,20 @@ final class BrokerDrainTest {
             draw = draw.took(id++);
         }
         assertThat(draw.taken()).isEqualTo(BrokerDrain.MOST);
-        assertThat(why(draw)).contains("gave 2100 ids", "the last of them 2099");
+        assertThat(why(draw)).contains("assigned 2100 ids", "the last was 2099");
     }
 
     @Test
     void whatMayPassIsWaitedForAndNamedInTheEnd() {
         BrokerDrain begun = BrokerDrain.begin(LEAST).took(7);
-        assertThat(why(begun.late(9_000))).isEqualTo("it does not answer; gave up after 9000 ms and 1 ids");
-        assertThat(why(begun.unreachable().late(9_000))).contains("it cannot be reached");
+        assertThat(why(begun.late(9_000))).isEqualTo("it is not responding; gave up after 9000 ms and 1 id");
+        assertThat(why(begun.unreachable().late(9_000))).contains("it is unreachable");
         assertThat(why(begun.refused(Errors.COORDINATOR_LOAD_IN_PROGRESS).late(9_000)))
-                .contains("no more ids until the controller gives it some");
-        assertThat(why(begun.refused(Errors.NOT_CONTROLLER).late(9_000))).contains("it answers NOT_CONTROLLER");
+                .contains("is waiting for a new block of producer ids from the controller");
+        assertThat(why(begun.refused(Errors.NOT_CONTROLLER).late(9_000))).contains("it returned NOT_CONTROLLER");
         assertThat(why(begun.unreachable().took(8).late(9_000)))
                 .as("what passed is forgotten")
-                .contains("it does not answer", "2 ids");
+                .contains("it is not responding", "2 ids");
         BrokerDrain drained = begun.took(LEAST);
         assertThat(drained.late(9_000)).isSameAs(drained);
     }
@@ -71,7 +71,7 @@ final class BrokerDrainTest {
         BrokerDrain begun = BrokerDrain.begin(LEAST);
         BrokerDrain unauthorized = begun.refused(Errors.CLUSTER_AUTHORIZATION_FAILED);
         assertThat(unauthorized.undrained()).isEqualTo(new Undrained(true, "CLUSTER_AUTHORIZATION_FAILED"));
-        assertThat(why(begun.refused(Errors.UNSUPPORTED_VERSION))).isEqualTo("it answers UNSUPPORTED_VERSION");
+        assertThat(why(begun.refused(Errors.UNSUPPORTED_VERSION))).isEqualTo("it returned UNSUPPORTED_VERSION");
         assertThat(why(begun.unauthenticated(new SaslAuthenticationException("bad password"))))
                 .contains("bad password");
         assertThat(why(begun.unsupported("no such request"))).contains("no such request");

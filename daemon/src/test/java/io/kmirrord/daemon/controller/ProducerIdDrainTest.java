@@ -37,8 +37,8 @@ final class ProducerIdDrainTest {
                     Map.of(1, new Endpoint(HOST, silent.getLocalPort()), 2, new Endpoint(HOST, gone.port()));
             DrainReport report = get(drain.drain(brokers, 1L << 40, Duration.ofMillis(700)));
             assertThat(report.brokers()).containsExactlyInAnyOrder(1, 2);
-            assertThat(why(report, 1)).contains("it does not answer", "0 ids");
-            assertThat(why(report, 2)).contains("it cannot be reached");
+            assertThat(why(report, 1)).contains("it is not responding", "0 ids");
+            assertThat(why(report, 2)).contains("it is unreachable");
         }
     }
 

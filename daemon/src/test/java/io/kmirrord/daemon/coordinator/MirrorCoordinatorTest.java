@@ -199,7 +199,7 @@ final class MirrorCoordinatorTest {
         RecordValue.Outcome outcome = outcome("s1");
         assertThat(outcome.done()).isFalse();
         assertThat(outcome.details()).containsEntry("code", "REMOTE_STORAGE_AT_DESTINATION");
-        assertThat(outcome.message()).contains("remote.storage.enable=true at the destination; accepted: false");
+        assertThat(outcome.message()).contains("remote.storage.enable=true on the destination; accepted: false");
         Map<String, StateView.DesiredTopic> desiredStates = topic.ask(view -> view.topics("m"));
         assertThat(desiredStates).isEmpty();
     }
@@ -226,14 +226,14 @@ final class MirrorCoordinatorTest {
         assertThat(destination.drained()).containsExactly(RANGE.base());
         assertThat(outcome("s1").done()).isTrue();
 
-        destination.undrained(Map.of(2, new Undrained(false, "it does not answer")));
+        destination.undrained(Map.of(2, new Undrained(false, "it is not responding")));
         int writes = topic.writes().size();
         start("s2", 8, "b");
         RecordValue.Outcome outcome = outcome("s2");
         assertThat(outcome.done()).isFalse();
         assertThat(outcome.details()).containsEntry("code", "PRODUCER_IDS_NOT_DRAINED");
         assertThat(outcome.message())
-                .contains("1 of 2 registered brokers", "below " + RANGE.base(), "broker 2 (it does not answer)");
+                .contains("1 of 2 registered brokers", "below " + RANGE.base(), "broker 2 (it is not responding)");
         assertThat(topic.writes().subList(writes, topic.writes().size()).stream()
                         .flatMap(List::stream)
                         .filter(record -> record.key() instanceof RecordKey.MirrorTopic))
@@ -302,7 +302,7 @@ final class MirrorCoordinatorTest {
         RecordValue.Outcome outcome = outcome("s1");
         assertThat(outcome.done()).isFalse();
         assertThat(outcome.message())
-                .contains("broker 2 (its daemon has been silent for 20 s), controller 101 (no bridge)");
+                .contains("broker 2 (its daemon has sent no heartbeat for 20 s), controller 101 (no bridge)");
         assertThat(outcome.details()).containsEntry("code", "NODES_WITHOUT_BRIDGE");
     }
 

@@ -148,7 +148,7 @@ final class EngineTest {
         it.await(() -> it.failures.contains(FailureCode.TIERED_STORAGE));
         it.await(StateName.FAILED);
         assertThat(Objects.requireNonNull(it.state().orElseThrow().failure()).detail())
-                .contains("remote.storage.enable=true at the destination");
+                .contains("remote.storage.enable=true on the destination");
     }
 
     @Test

@@ -140,9 +140,10 @@ final class SalvageTest {
         bridge.rule(request -> request instanceof Request.Read read
                 ? read.offset() >= 66 ? new Response.Records(74, 74, ByteBuffer.allocate(0)) : batchAt(read.offset())
                 : null);
-        assertThatThrownBy(() -> save(60)).satisfies(thrown -> isSalvageFailure(thrown, "ends at 74", "from 66 on"));
+        assertThatThrownBy(() -> save(60))
+                .satisfies(thrown -> isSalvageFailure(thrown, "ends at offset 74", "from offset 66"));
         assertThatThrownBy(() -> salvage.measure(PARTITION, 60).join())
-                .satisfies(thrown -> isSalvageFailure(thrown, "from 66 on"));
+                .satisfies(thrown -> isSalvageFailure(thrown, "from offset 66"));
         assertThat(files()).isEmpty();
     }
 }

@@ -137,7 +137,8 @@ final class CopyMachineTest {
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
         assertThat(reported()).isInstanceOfSatisfying(CopyReport.Diverged.class, diverged -> {
             assertThat(diverged.divergence()).isEqualTo(Divergence.EPOCHS);
-            assertThat(diverged.detail()).contains("ends leader epoch 3 at offset 100", "epoch 4 up to offset 100");
+            assertThat(diverged.detail())
+                    .contains("leader epoch 3 ends at offset 100 on the source", "epoch 4 up to offset 100");
         });
     }
 
@@ -238,7 +239,7 @@ final class CopyMachineTest {
             }
         }
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
-        assertThat(reason).contains("leader epoch 6 above 5", "3 times");
+        assertThat(reason).contains("leader epoch 6, above the source's leader epoch 5", "3 times");
     }
 
     @Test
@@ -251,7 +252,8 @@ final class CopyMachineTest {
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
         assertThat(reported())
                 .isEqualTo(new CopyReport.Diverged(
-                        Divergence.SHORTER, "the source ends at offset 60, below 100 of the copy"));
+                        Divergence.SHORTER,
+                        "the source ends at offset 60, below the destination's log end offset 100"));
         reportSource(new SourceLeader(2, 6));
         assertThat(state.phase())
                 .as("a new source leader does not bring the data back")
@@ -283,7 +285,7 @@ final class CopyMachineTest {
         mirroring();
         play(new CopyEvent.Diverged(attempt(), 3, 80));
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
-        assertThat(reason).contains("ends leader epoch 3 at offset 80", "epoch 4 up to offset 100");
+        assertThat(reason).contains("leader epoch 3 ends at offset 80 on the source", "epoch 4 up to offset 100");
     }
 
     @Test

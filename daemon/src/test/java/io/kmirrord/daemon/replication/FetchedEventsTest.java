@@ -52,7 +52,7 @@ final class FetchedEventsTest {
     void aJumpAboveTheHighWatermarkIsNotBelieved() {
         assertThat(event(200, FakeBatch.of(4_000, 50, 5))).isInstanceOfSatisfying(CopyEvent.Unusable.class, event -> {
             assertThat(event.code()).isEqualTo(FailureCode.CORRUPT_DATA);
-            assertThat(event.message()).contains("jump up to offset 4050, above the high watermark 200");
+            assertThat(event.message()).contains("jump to offset 4050, above the high watermark 200");
         });
         assertThat(event(200, FakeBatch.of(100, 4, 5), FakeBatch.of(4_000, 50, 5)))
                 .isInstanceOf(CopyEvent.Unusable.class);

@@ -84,12 +84,12 @@ final class SalvageStoreTest {
                             () -> store(4).open(subject(name, "orders", 1), 10).close())
                     .as(name)
                     .isInstanceOf(SalvageException.class)
-                    .hasMessageContaining("are no names for a folder below " + base);
+                    .hasMessageContaining("do not form a valid directory name under " + base);
         }
         assertThatThrownBy(() ->
                         store(4).open(subject("west", "../../pwned", 1), 10).close())
                 .isInstanceOf(SalvageException.class)
-                .hasMessageContaining("topic '../../pwned' are no names");
+                .hasMessageContaining("topic '../../pwned' do not form");
         assertThat(base).isEmptyDirectory();
     }
 

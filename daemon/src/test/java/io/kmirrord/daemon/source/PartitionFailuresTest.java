@@ -74,7 +74,7 @@ final class PartitionFailuresTest {
     void whatTheSourceDidNotSayIsNotBlamedOnIt() {
         assertThat(PartitionFailures.of(new WireException(ErrorCategory.FATAL, "the client was closed", null)))
                 .isEqualTo(new Failure(FailureCode.UNEXPECTED, "the client was closed"));
-        assertThat(PartitionFailures.of(new WireException(ErrorCategory.RETRY, "no broker answered", null))
+        assertThat(PartitionFailures.of(new WireException(ErrorCategory.RETRY, "no broker responded", null))
                         .code())
                 .isEqualTo(FailureCode.SOURCE_UNREACHABLE);
     }
@@ -83,6 +83,6 @@ final class PartitionFailuresTest {
     @Test
     void aSourceThatIsSlowIsNoDefect() {
         assertThat(PartitionFailures.of(new CompletionException(new TimeoutException())))
-                .isEqualTo(new Failure(FailureCode.SOURCE_UNREACHABLE, "the source did not answer in time"));
+                .isEqualTo(new Failure(FailureCode.SOURCE_UNREACHABLE, "the source did not respond in time"));
     }
 }

@@ -81,7 +81,7 @@ final class SourceViewsTest {
         assertThat(gone.unavailable())
                 .containsEntry(
                         "orders",
-                        new Failure(FailureCode.SOURCE_TOPIC_DELETED, "the topic does not exist at the source"));
+                        new Failure(FailureCode.SOURCE_TOPIC_DELETED, "the topic does not exist on the source"));
     }
 
     @ParameterizedTest
@@ -92,7 +92,7 @@ final class SourceViewsTest {
     void aTopicThatIsNotToldOfIsNotADeletedOne(Errors answered, FailureCode code) {
         SourceView view = SourceViews.after(SourceView.NONE, answer(ID, answered, -1, -1), 0);
         assertThat(view.unavailable())
-                .containsEntry("orders", new Failure(code, "the source answers " + answered + " for the topic"));
+                .containsEntry("orders", new Failure(code, "the source returned " + answered + " for the topic"));
     }
 
     @Test

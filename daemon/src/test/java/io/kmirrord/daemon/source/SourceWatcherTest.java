@@ -71,7 +71,7 @@ final class SourceWatcherTest {
 
     @Test
     void anErrorThatPassesIsNoObstacle() throws InterruptedException {
-        source.refuseMetadata(new WireException(ErrorCategory.RETRY, "no broker answered", null));
+        source.refuseMetadata(new WireException(ErrorCategory.RETRY, "no broker responded", null));
         watcher.start();
         source.refuseMetadata(WireException.found(Errors.UNSUPPORTED_VERSION, "too old"));
         assertThat(blocker()).isEqualTo(new Failure(FailureCode.SOURCE_UNSUPPORTED, "too old"));
@@ -99,7 +99,7 @@ final class SourceWatcherTest {
         CompletableFuture<ClusterMetadata> asked = new CompletableFuture<>();
         watcher.start();
         assertThat(Poll.until(Duration.ofSeconds(10), () -> !views.isEmpty())).isTrue();
-        source.refuseMetadata(new WireException(ErrorCategory.RETRY, "no broker answered", null));
+        source.refuseMetadata(new WireException(ErrorCategory.RETRY, "no broker responded", null));
         CompletableFuture<Void> answer = watcher.answer();
         source.holdMetadata(asked);
         assertThat(Poll.until(Duration.ofSeconds(10), source::askedWhatIsHeld)).isTrue();

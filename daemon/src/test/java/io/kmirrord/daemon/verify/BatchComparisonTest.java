@@ -69,9 +69,9 @@ final class BatchComparisonTest {
     void aFlippedBitInARecordIsFoundByTheChecksumAndTheRestIsComparedToo() {
         byte[] damaged = flipped(ten(110), HEADER_BYTES + 7);
         assertThat(differences(part(ten(100), ten(110), ten(120)), part(ten(100), damaged, ten(120))))
-                .containsExactly("110-119 damaged: the checksum of the batch does not fit", "to 120");
+                .containsExactly("110-119 damaged: the batch checksum does not match", "to 120");
         assertThat(differences(part(ten(100), damaged, ten(120)), part(ten(100), ten(110), ten(120))))
-                .containsExactly("110-119 at the source damaged: the checksum of the batch does not fit", "to 120");
+                .containsExactly("110-119 on the source damaged: the batch checksum does not match", "to 120");
     }
 
     @ParameterizedTest
@@ -109,10 +109,10 @@ final class BatchComparisonTest {
     void theLeaderEpochIsInNoChecksumAndComparedAllTheSame() {
         byte[] other = flipped(ten(110), LEADER_EPOCH_AT + 3);
         assertThat(differences(part(ten(100), ten(110)), part(ten(100), other)))
-                .containsExactly("110-119 leader epoch 2, at the source 3", "to 120");
+                .containsExactly("110-119 leader epoch 2, on the source 3", "to 120");
         assertThat(lines(compare(part(ten(110)), part(other), true)))
                 .as("compaction changes none")
-                .containsExactly("110-119 leader epoch 2, at the source 3", "to 120");
+                .containsExactly("110-119 leader epoch 2, on the source 3", "to 120");
     }
 
     @Test
@@ -122,9 +122,9 @@ final class BatchComparisonTest {
         byte[] value = withChecksum(flipped(bytes, text.indexOf("value", text.indexOf("k113"))));
         byte[] key = withChecksum(flipped(bytes, text.indexOf("k114")));
         assertThat(differences(part(ten(110)), part(value)))
-                .containsExactly("110-119 record 113 has another value", "to 120");
+                .containsExactly("110-119 record 113 has a different value", "to 120");
         assertThat(lines(compare(part(ten(110)), part(key), true)))
-                .containsExactly("110-119 record 114 has another key", "to 120");
+                .containsExactly("110-119 record 114 has a different key", "to 120");
     }
 
     @Test
@@ -147,14 +147,14 @@ final class BatchComparisonTest {
     @Test
     void aBatchThatTheSourceDoesNotHaveIsNamed() {
         LogPart copy = part(ten(100), ten(110), ten(120));
-        assertThat(differences(part(ten(100), ten(120)), copy)).containsExactly("110-119 not at the source", "to 130");
-        assertThat(differences(part(ten(110), ten(120)), copy)).containsExactly("100-109 not at the source", "to 130");
+        assertThat(differences(part(ten(100), ten(120)), copy)).containsExactly("110-119 not on the source", "to 130");
+        assertThat(differences(part(ten(110), ten(120)), copy)).containsExactly("100-109 not on the source", "to 130");
     }
 
     @Test
     void otherBoundariesAreADifferenceAndWhatFollowsIsReadAgain() {
         assertThat(differences(part(ten(100), batch(110, 124), ten(125)), part(ten(100), ten(110), batch(120, 124))))
-                .containsExactly("110-124 a batch with offsets 110 to 119, at the source 110 to 124", "to 125");
+                .containsExactly("110-124 a batch with offsets 110 to 119, on the source 110 to 124", "to 125");
     }
 
     @Test
@@ -177,14 +177,14 @@ final class BatchComparisonTest {
         assertThat(compare(cleaned, source, true)).isEqualTo(new BatchComparison.Result(130, List.of(), 3));
         assertThat(lines(compare(source, cleaned, false)))
                 .as("of a topic that is not compacted nothing is excused")
-                .containsExactly("100-109 3 records that only one of both has", "to 130");
+                .containsExactly("100-109 3 records present on only one side", "to 130");
     }
 
     @Test
     void compactionExcusesNoDamage() {
         byte[] damaged = flipped(batch(100, 109, 104), HEADER_BYTES + 7);
         assertThat(lines(compare(part(ten(100), ten(110)), part(damaged, ten(110)), true)))
-                .containsExactly("100-109 damaged: the checksum of the batch does not fit", "to 110");
+                .containsExactly("100-109 damaged: the batch checksum does not match", "to 110");
     }
 
     @Test
@@ -193,7 +193,7 @@ final class BatchComparisonTest {
         assertThat(differences(part(ten(100), ten(110)), unread))
                 .containsExactly("100-109 damaged: CORRUPT_MESSAGE", "to 110");
         assertThat(differences(unread, part(ten(100), ten(110))))
-                .containsExactly("100-109 at the source damaged: CORRUPT_MESSAGE", "to 110");
+                .containsExactly("100-109 on the source damaged: CORRUPT_MESSAGE", "to 110");
         assertThat(differences(unread, unread))
                 .as("nobody knows where the next batch begins")
                 .containsExactly("100-100 damaged: CORRUPT_MESSAGE", "to 101");

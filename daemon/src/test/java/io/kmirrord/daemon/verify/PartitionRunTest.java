@@ -159,7 +159,7 @@ final class PartitionRunTest implements PartitionRun.Host {
         assertThat(pass.problem()).isEmpty();
         leader.batches.remove(10L);
         assertThat(run(BEGUN.within(0, 100).advanced(0, 0, 0, many())).problem())
-                .isEqualTo("100 differences, not compared from offset 20 on");
+                .isEqualTo("100 differences; not compared from offset 20");
     }
 
     private static List<CopyDifference> many() {

@@ -199,7 +199,7 @@ class AclSyncIT {
         there.put(read("known-a", "User:known"));
         mirroring();
         awaitHere("known-", read("known-a", "User:known"));
-        awaitReported("principal User:known has ACLs that are synced and no SCRAM credential here", true);
+        awaitReported("principal User:known has synced ACLs but no SCRAM credential on the destination", true);
         here.user("known");
         awaitReported("PRINCIPAL_UNKNOWN", false);
     }
@@ -213,7 +213,9 @@ class AclSyncIT {
         there.put(MAY_NOT_DESCRIBE);
         try {
             there.put(read("denied-b", "User:app"));
-            awaitReported("grant DESCRIBE on the cluster to the mirror's principal there (SOURCE_UNAUTHORIZED)", true);
+            awaitReported(
+                    "grant DESCRIBE on the cluster to the mirror's principal on the source (SOURCE_UNAUTHORIZED)",
+                    true);
             assertThat(here.on("denied-")).containsExactly(before);
             try (var producer = Clients.plain(fixture.source().bootstrapServers(), "all")) {
                 Clients.send(producer, PACER, 0, "goes on");
@@ -288,8 +290,8 @@ class AclSyncIT {
                                     + " acls.sync.enabled=true would add it | false",
                             "ALLOW READ on topic diff-removed for User:app | ONLY_DESTINATION |"
                                     + " added by the sync, which would remove it | false",
-                            "ALLOW READ on topic diff-own for User:local | ONLY_DESTINATION |"
-                                    + " the destination's own, which no sync removes | true",
+                            "ALLOW READ on topic diff-own for User:local | ONLY_DESTINATION | created on the destination;"
+                                    + " the sync never removes it | true",
                             "DENY WRITE on topic diff-everyone for User:* | ONLY_SOURCE |"
                                     + " never synced (DENY_EVERYONE) | true");
             assertThat(here.on("diff-")).as("a diff changes nothing").containsExactlyInAnyOrder(removed, both, own);
@@ -328,12 +330,13 @@ class AclSyncIT {
             guarded.startTopics(List.of("guarded"));
             guarded.mirrors().awaitState(guarded.mirror(), "guarded", 1, StateName.MIRRORING, SOON);
             there.put(all, deny("guarded-a", ANONYMOUS));
-            assertThat(Poll.until(
-                            SOON,
-                            () -> local.on("guarded-").equals(Set.of(deny("guarded-a", ANONYMOUS)))
-                                    && guarded.notSynced()
-                                            .contains("acl DENY WRITE on topic * for User:ANONYMOUS may shut out the"
-                                                    + " daemons here")))
+            assertThat(
+                            Poll.until(
+                                    SOON,
+                                    () -> local.on("guarded-").equals(Set.of(deny("guarded-a", ANONYMOUS)))
+                                            && guarded.notSynced()
+                                                    .contains(
+                                                            "acl DENY WRITE on topic * for User:ANONYMOUS could lock out the daemons on the destination")))
                     .as(() -> local.on("") + "\n" + guarded.notSynced() + "\n" + guarded.daemonLogs())
                     .isTrue();
             assertThat(local.on("*")).isNotEmpty().doesNotContain(all);

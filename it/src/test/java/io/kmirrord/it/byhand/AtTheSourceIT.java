@@ -82,7 +82,7 @@ class AtTheSourceIT {
         long copied = copied("kept");
         there.admin().deleteTopics(List.of("kept")).all().get();
         String why = keeps.mirrors().awaitFailed(keeps.mirror(), "kept", 2, FailureCode.SOURCE_TOPIC_DELETED, SOON);
-        assertThat(why).contains("does not exist at the source");
+        assertThat(why).contains("does not exist on the source");
         sync(keeps);
         Console described = Console.at(keeps.destination(), "describe", keeps.mirror(), "--topics", "kept", "--failed");
         assertThat(described.out()).contains("SOURCE_TOPIC_DELETED", "kept");
@@ -129,8 +129,8 @@ class AtTheSourceIT {
         sync(keeps);
         assertThat(stops.notSynced())
                 .contains(
-                        "topic 'shared-a': mirror '" + keeps.mirror() + "' has it, desired state MIRRORING",
-                        "topic 'shared-local' exists at the destination");
+                        "topic 'shared-a': it belongs to mirror '" + keeps.mirror() + "', desired state MIRRORING",
+                        "topic 'shared-local' exists on the destination");
         assertThat(stops.mirrors()
                         .topic()
                         .readToEnd(

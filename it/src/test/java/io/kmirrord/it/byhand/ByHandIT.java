@@ -112,7 +112,8 @@ class ByHandIT {
     void aTopicIsDeleted() throws Exception {
         mirrored("deleted");
         admin.deleteTopics(List.of("deleted")).all().get();
-        awaitReported("topic deleted topic 'deleted' was deleted at the destination and is not created again");
+        awaitReported(
+                "topic deleted topic 'deleted' was deleted on the destination and is not recreated automatically");
         assertThat(exists("deleted")).isFalse();
         Console stop = Console.at(fixture.destination(), "stop", fixture.mirror(), "--topics", "deleted");
         assertThat(stop.exitCode()).as(stop.out() + stop.err()).isEqualTo(ExitCode.OK);
@@ -132,7 +133,7 @@ class ByHandIT {
         assertThat(Poll.until(SOON, () -> !exists("replaced"))).isTrue();
         Records.create(fixture.destination(), "replaced", 1, 1);
         Records.write(fixture.destination(), "replaced", 1, 10);
-        awaitReported("topic 'replaced' was deleted at the destination, and another topic has its name");
+        awaitReported("topic 'replaced' was deleted on the destination, and another topic now has its name");
         Records.write(fixture.source(), "replaced", 1, 100);
         sync();
         Records.write(fixture.destination(), "replaced", 1, 10);

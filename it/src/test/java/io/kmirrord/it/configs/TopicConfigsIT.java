@@ -137,7 +137,7 @@ class TopicConfigsIT {
         assertThat(here.own("small-segments")).isEqualTo(Map.of("retention.ms", DAY, "segment.ms", HOUR));
         Records.write(fixture.source(), "small-segments", 1, 10);
         fixture.awaitMirrored(List.of("small-segments"));
-        awaitReported("config small-segments segment.bytes cannot become 20000 here");
+        awaitReported("config small-segments segment.bytes cannot be set to 20000 on the destination");
     }
 
     @Test
@@ -149,10 +149,11 @@ class TopicConfigsIT {
         mirrored("events", Map.of());
         there.set("shrinks", Map.of("retention.ms", HOUR));
         there.set("mistaken", Map.of("cleanup.policy", "delete", "max.message.bytes", "70000"));
-        awaitReported(
-                "config shrinks retention.ms is " + HOUR + " at the source, " + DAY + " here: less would be kept");
+        awaitReported("config shrinks retention.ms is " + HOUR + " on the source, " + DAY
+                + " on the destination: the change would retain less data");
         there.set("events", Map.of("cleanup.policy", "compact", "max.message.bytes", "70000"));
-        awaitReported("config events cleanup.policy is compact at the source, delete here: less would be kept");
+        awaitReported("config events cleanup.policy is compact on the source, delete on the destination: the change"
+                + " would retain less data");
         awaitHere("events", Map.of("segment.ms", HOUR, "max.message.bytes", "70000"));
         there.remove("events", "cleanup.policy");
         assertThat(Poll.until(SOON, () -> memory("events").shrinks().isEmpty())).isTrue();
@@ -183,10 +184,10 @@ class TopicConfigsIT {
         }
         awaitHere("odd", Map.of("segment.ms", HOUR, "compression.type", "lz4"));
         awaitReported("topic odd the source may elect a leader that lacks records");
-        awaitReported("config max.message.bytes is 2000000 by default at the source, 1048588 here: producers of larger"
-                + " records would be refused here after a failover");
+        awaitReported("config max.message.bytes defaults to 2000000 on the source and 1048588 on the destination:"
+                + " the destination would reject larger records after a failover");
         if (old) {
-            awaitReported("config odd segment.bytes cannot become 20000 here");
+            awaitReported("config odd segment.bytes cannot be set to 20000 on the destination");
         }
         RecordValue.ConfigSync before = memory("odd");
         for (String bytes : List.of("50000", "60000", "70000")) {

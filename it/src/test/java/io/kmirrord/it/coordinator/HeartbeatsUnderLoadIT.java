@@ -34,7 +34,7 @@ class HeartbeatsUnderLoadIT {
     private static final int PARTITIONS = 4;
     /** Lines of a daemon that takes another one, or itself, for dead. */
     private static final Pattern DEAD =
-            Pattern.compile("leadership of .* moves to node|has been silent|has no working daemon");
+            Pattern.compile("moving leadership of .* to node|has sent no heartbeat|has no working daemon");
 
     private static final int MOST_WARNINGS = 300;
 

@@ -182,10 +182,10 @@ class DiffIT {
         assertThat(found.exitCode()).as(found + "\n" + fixture.daemonLogs()).isEqualTo(ExitCode.PARTIAL);
         assertThat(texts(found.json().path("notRead"), "subject", "side", "message"))
                 .containsExactly(
-                        "quotas | source | cannot be read at the source: its release does not know the question,"
-                                + " which Kafka answers since 2.6",
-                        "users | source | cannot be read at the source: its release does not know the question,"
-                                + " which Kafka answers since 2.7, and with KRaft since 3.5");
+                        "quotas | source | cannot be read on the source: its Kafka version does not support the"
+                                + " request, which requires Kafka 2.6",
+                        "users | source | cannot be read on the source: its Kafka version does not support the"
+                                + " request, which requires Kafka 2.7, or 3.5 with KRaft");
         assertThat(found.json().path("differences")).isEmpty();
 
         old.close();

@@ -165,7 +165,7 @@ class LifeIT {
         operator.await(
                 "every daemon refuses it",
                 () -> operator.daemons().stream()
-                        .allMatch(daemon -> daemon.logTail(50).contains("it was deleted and made anew")));
+                        .allMatch(daemon -> daemon.logTail(50).contains("the topic was deleted and recreated")));
         operator.await("a command says why nothing happens, and what to do", () -> {
             String said = Console.at(fixture.destination(), "list").err();
             return said.contains("is inactive: ") && said.contains("mirrorctl state import");

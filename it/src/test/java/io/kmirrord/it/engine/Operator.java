@@ -73,8 +73,9 @@ record Operator(MirrorFixture fixture) {
                 () -> daemons().stream()
                         .map(daemon -> daemon.logTail(LINES))
                         .allMatch(log -> log.lines()
-                                .anyMatch(line -> line.contains("the state topic is lost, nothing is done any more")
-                                        && line.contains(reason))));
+                                .anyMatch(line ->
+                                        line.contains("the state topic is lost; the daemon has stopped all work")
+                                                && line.contains(reason))));
         await(
                 "no partition is acted for",
                 () -> Metrics.sum(daemons(), "kmirrord_state_topic_healthy") == 0

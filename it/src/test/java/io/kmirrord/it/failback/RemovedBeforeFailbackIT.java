@@ -143,7 +143,7 @@ class RemovedBeforeFailbackIT {
         atA.deleteBefore(partition, COMMON + 10);
         SavedRecords saved = remembered(partition);
         assertThat(back.startRefused(partition.topic(), FailureCode.CUT_TO_EMPTY))
-                .isEqualTo("the cut at 110 empties the log [110..130)");
+                .isEqualTo("truncating to offset 110 empties the log [110..130)");
         assertThat(offsets(back, partition)).isEqualTo(new Offsets(COMMON + 10, COMMON + TAIL, COMMON + TAIL));
         back.agree(partition.topic(), OVERWRITE);
         saved.require(partition, COMMON + 10);
@@ -171,7 +171,7 @@ class RemovedBeforeFailbackIT {
         atB.deleteBefore(partition, COMMON + 20);
         SavedRecords saved = remembered(partition);
         assertThat(back.startRefused(partition.topic(), FailureCode.CUT_TO_EMPTY))
-                .isEqualTo("the cut at 110 empties the log [110..130)");
+                .isEqualTo("truncating to offset 110 empties the log [110..130)");
         back.agree(partition.topic(), OVERWRITE);
         saved.require(partition, COMMON + 10);
         assertThat(offsets(back, partition).logStart()).isEqualTo(COMMON + 20);
@@ -231,8 +231,8 @@ class RemovedBeforeFailbackIT {
         atA.set(partition.topic(), NOT_CLEANED);
         SavedRecords saved = remembered(partition);
         assertThat(back.startRefused(partition.topic(), FailureCode.CUT_TO_EMPTY))
-                .isEqualTo("the cut at " + KEYS + " empties the log [0.." + end
-                        + ") because a cleaner has passed it and keys below it may be gone");
+                .isEqualTo("truncating to offset " + KEYS + " empties the log [0.." + end
+                        + ") because the log cleaner has passed that offset and keys below it may be lost");
         back.agree(partition.topic(), OVERWRITE);
         saved.require(partition, 0);
         assertThat(replicas(partition))

@@ -188,15 +188,16 @@ class GroupStatesIT {
                 case GROUP_ACTIVE -> active(cell.group());
                 case OTHER_KIND ->
                     "group " + cell.group()
-                            + " is a group of another type at the destination; rename one of the two (OTHER_KIND)";
+                            + " is a group of another type on the destination; rename one of the two groups (OTHER_KIND)";
                 case NOT_MIRRORING ->
-                    "topic " + cell.in().topic() + " group offsets are skipped where partitions are " + cell.in()
+                    "topic " + cell.in().topic() + " group offsets are not synced for partitions that are " + cell.in()
                             + " (NOT_MIRRORING)";
             };
         }
 
         static String active(String group) {
-            return "group " + group + " has members at the destination, who commit their own offsets (GROUP_ACTIVE)";
+            return "group " + group
+                    + " has active members on the destination, which commit their own offsets (GROUP_ACTIVE)";
         }
     }
 

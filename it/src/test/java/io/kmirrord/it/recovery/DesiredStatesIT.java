@@ -163,7 +163,7 @@ class DesiredStatesIT {
             DrainReport report =
                     drain.drain(addresses, 1, Duration.ofSeconds(3)).get(SOON.toSeconds(), TimeUnit.SECONDS);
             assertThat(report.brokers()).isEqualTo(addresses.keySet());
-            assertThat(report.text()).startsWith("broker " + hanging.id() + " (it does not answer; gave up after");
+            assertThat(report.text()).startsWith("broker " + hanging.id() + " (it is not responding; gave up after");
             assertThat(report.undrained()).containsOnlyKeys(hanging.id());
         } finally {
             hanging.resume();
@@ -215,7 +215,9 @@ class DesiredStatesIT {
         dead.kill();
         try {
             Records.write(source, "orphaned", 3, 100);
-            assertThat(Poll.until(NOTICED, () -> says("node " + node + " leads it and its daemon has been silent")))
+            assertThat(Poll.until(
+                            NOTICED,
+                            () -> says("its leader is node " + node + ", and its daemon has sent no heartbeat")))
                     .as(() -> "noticed in time\n" + fixture.daemonLogs())
                     .isTrue();
             fixture.awaitMirrored(List.of("orphaned"));
@@ -263,7 +265,7 @@ class DesiredStatesIT {
         Records.write(source, "bridgeless", 3, 100);
         fixture.awaitMirrored(List.of("bridgeless"));
         assertThat(fixture.destinationLeader(first).id()).isNotEqualTo(broker.id());
-        assertThat(says("node " + broker.id() + " leads it and its storage bridge is not linked"))
+        assertThat(says("its leader is node " + broker.id() + ", and its storage bridge is not linked"))
                 .isTrue();
         fixture.bridges().installIn(broker).restart();
         Records.write(source, "bridgeless", 3, 100);

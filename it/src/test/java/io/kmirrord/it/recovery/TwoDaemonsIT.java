@@ -64,7 +64,7 @@ class TwoDaemonsIT {
             assertThat(Poll.until(SOON, () -> !before.isAlive()))
                     .as(() -> other.logTail(30) + fixture.daemonLogs())
                     .isTrue();
-            assertThat(before.logTail(20)).contains("another daemon runs for node 1, started later than this one");
+            assertThat(before.logTail(20)).contains("another daemon was started for node 1 after this one");
             copy.awaitProgress(0);
             copy.awaitProgress(1);
 

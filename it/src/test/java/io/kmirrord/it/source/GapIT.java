@@ -127,7 +127,7 @@ class GapIT {
         requireGap("idle", 200, 350);
 
         assertThat(fixture.mirrors().awaitFailed(STRICT, "idle-strict", 1, FailureCode.GAP, SOON))
-                .isEqualTo("offsets 200..350 are gone at the source");
+                .isEqualTo("offsets 200..350 were deleted on the source");
         assertThat(metric("kmirrord_failures_total{code=\"GAP\",mirror=\"" + STRICT + "\"}"))
                 .isPositive();
         JsonNode failed = describe(STRICT, "idle-strict").path("failure");
@@ -161,7 +161,7 @@ class GapIT {
             resume(MIRROR, "busy");
             resume(STRICT, "busy-strict");
             assertThat(fixture.mirrors().awaitFailed(STRICT, "busy-strict", 1, FailureCode.GAP, SOON))
-                    .isEqualTo("offsets 200..1333 are gone at the source");
+                    .isEqualTo("offsets 200..1333 were deleted on the source");
             assertThat(Poll.until(SOON, () -> end("busy") > 2_500)).isTrue();
         } finally {
             loads.forEach(ContinuousLoad::stop);

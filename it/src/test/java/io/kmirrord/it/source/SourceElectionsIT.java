@@ -316,10 +316,10 @@ class SourceElectionsIT {
     private static void requireRefused(Story story, Map<Integer, ByteBuffer> copy) {
         assertThat(strict.mirrors()
                         .awaitFailed(strict.mirror(), story.partition.topic(), 1, FailureCode.SOURCE_DIVERGED, SOON))
-                .contains("the copy holds epoch");
+                .contains("the destination has epoch");
         Console run =
                 Console.at(strict.destination(), "describe", strict.mirror(), "--topics", story.partition.topic());
-        assertThat(run.out()).containsIgnoringWhitespaces(SWITCH + "=true and recover");
+        assertThat(run.out()).containsIgnoringWhitespaces(SWITCH + "=true and run mirrorctl recover");
         assertThat(story.bytes()).isEqualTo(copy);
     }
 

@@ -92,7 +92,9 @@ class KerberosIT {
 
             Path next = realm.keytab("mirror", "next.keytab");
             WireException refusal = clients.refusal(clients.profile("late", keys(Listener.SASL_TLS, "mirror", old)));
-            assertThat(refusal).hasMessageContaining("the login by GSSAPI").hasMessageContaining("PREAUTH_FAILED");
+            assertThat(refusal)
+                    .hasMessageContaining("authentication with GSSAPI")
+                    .hasMessageContaining("PREAUTH_FAILED");
             assertThat(refusal.category()).isEqualTo(ErrorCategory.UNAUTHENTICATED);
             clients.requireLetIn(clients.profile("late", keys(Listener.SASL_TLS, "mirror", next)));
 

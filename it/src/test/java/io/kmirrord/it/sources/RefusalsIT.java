@@ -160,7 +160,7 @@ class RefusalsIT {
     @Test
     void eachRefusalIsNamedAndAllMirrorsGoOnWhenTheyAreAcceptedAgain() throws IOException {
         refuseAll();
-        assertThat(failure(PASSWORD)).contains("refused the login of mirror by SCRAM-SHA-512");
+        assertThat(failure(PASSWORD)).contains("rejected authentication of mirror with SCRAM-SHA-512");
         assertThat(failure(TOKEN)).contains("the token from file://", "/late expired at ");
         assertThat(failure(EXPIRED)).contains("the certificate of CN=expired expired on ");
         assertThat(failure(NAMED)).contains("its certificate is not for 127.0.0.1 but for other.example.com");

@@ -170,7 +170,7 @@ class SecuredSourceIT {
     }
 
     private static void followTheSource() throws IOException {
-        assertThat(failure(fixture.mirror(), TOPIC)).contains("not trusted here");
+        assertThat(failure(fixture.mirror(), TOPIC)).contains("this host does not trust");
         assertThat(failure(PLAIN, OTHER)).contains("TLS");
         Path both = profiles()
                 .file(
@@ -181,7 +181,7 @@ class SecuredSourceIT {
         Map<String, String> changed = profile(SecuredListeners.PASSWORD);
         changed.put("ssl.truststore.location", both.toString());
         profiles().write("west", changed);
-        assertThat(Poll.until(SOON, () -> failure(fixture.mirror(), TOPIC).contains("refused the login")))
+        assertThat(Poll.until(SOON, () -> failure(fixture.mirror(), TOPIC).contains("rejected authentication")))
                 .as(() -> failure(fixture.mirror(), TOPIC))
                 .isTrue();
         profiles().file("password", NEW_PASSWORD);

@@ -92,7 +92,7 @@ class TokensIT {
         WireException refused = refusal(clients.profile("wrong", keys));
         assertThat(refused.category()).isEqualTo(ErrorCategory.UNAUTHENTICATED);
         assertThat(refused)
-                .hasMessageContaining("there is no token from " + server.url())
+                .hasMessageContaining("cannot get a token from " + server.url())
                 .hasMessageContaining("401")
                 .hasMessageContaining("invalid_client");
         clients.file("other-secret", SECRET);
@@ -134,7 +134,7 @@ class TokensIT {
         keys.put("sasl.oauthbearer.token.file", clients.file("forged", good.substring(0, good.length() - 8)));
         WireException refused = refusal(clients.profile("forged", keys));
         assertThat(refused.category()).isEqualTo(ErrorCategory.UNAUTHENTICATED);
-        assertThat(refused).hasMessageContaining("refused the login of mirror by OAUTHBEARER");
+        assertThat(refused).hasMessageContaining("rejected authentication of mirror with OAUTHBEARER");
         clients.file("forged", "no token");
         assertThat(refusal(clients.read("forged")))
                 .hasMessageContaining("cannot be used")

@@ -163,7 +163,7 @@ class TieredStorageIT {
         mirrored("hot");
         here.set("hot", Map.of("remote.storage.enable", "true"));
         String why = fixture.mirrors().awaitFailed(fixture.mirror(), "hot", 1, FailureCode.TIERED_STORAGE, SOON);
-        assertThat(why).contains("remote.storage.enable=true at the destination");
+        assertThat(why).contains("remote.storage.enable=true on the destination");
         assertThat(fixture.notSynced()).contains("REMOTE_STORAGE");
         here.set("hot", Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true"));
         assertThat(Poll.until(SOON, () -> !fixture.notSynced().contains("REMOTE_STORAGE")))
@@ -180,6 +180,6 @@ class TieredStorageIT {
         here.set("warm", Map.of("remote.storage.enable", "true"));
         Console start = Console.at(fixture.destination(), "start", fixture.mirror(), "--topics", "warm");
         assertThat(start.exitCode()).isEqualTo(ExitCode.REFUSED);
-        assertThat(start.err()).contains("remote.storage.enable=true at the destination; accepted: false");
+        assertThat(start.err()).contains("remote.storage.enable=true on the destination; accepted: false");
     }
 }

@@ -146,7 +146,9 @@ class OneBrokerIT {
         ok("resume", "west", "--no-wait");
         assertThat(Poll.until(
                         SOON,
-                        () -> ok("describe", "west", "--failed").out().contains("offsets 3..4 are gone at the source")))
+                        () -> ok("describe", "west", "--failed")
+                                .out()
+                                .contains("offsets 3..4 were deleted on the source")))
                 .isTrue();
         ok("config", "west", "--set", "on.gap=continue");
         ok("recover", "west");
@@ -168,11 +170,12 @@ class OneBrokerIT {
         // Nobody agreed to their loss, or to that of one that came after the question: every topic stays as it is, and
         // writable.
         assertThat(mirrorctl(ExitCode.REFUSED, "start", "west").err())
-                .contains("3 records in 3 partitions were written here", "would cut single-0: 1 records, about ")
+                .contains(
+                        "3 records in 3 partitions written on the destination", "would cut single-0: 1 record, about ")
                 .contains("--confirm-loss 3");
         mirrorctl(ExitCode.REFUSED, "start", "west", "--confirm-loss", "2");
         assertThat(ok("start", "west", "--dry-run").out())
-                .contains("would cut many-0: 1 records, about ", ", newest 20");
+                .contains("would cut many-0: 1 record, about ", ", newest 20");
         requireStates("STOPPED");
         // What was never written to at the source is all local by now: an operator says whether that may go.
         // Of the others the mark and the local record go, whether or not the inventory of salvages tells of it yet.

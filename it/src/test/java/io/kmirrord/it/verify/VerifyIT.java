@@ -169,8 +169,8 @@ class VerifyIT {
             KafkaNode follower = follower();
             flip(follower, 3, RECORD_AT);
             assertThat(differences(verify(NOT_COMPACTED)))
-                    .containsExactly("orders-0 node " + follower.id()
-                            + " 30-39 damaged: the checksum of the batch does not fit");
+                    .containsExactly(
+                            "orders-0 node " + follower.id() + " 30-39 damaged: the batch checksum does not match");
             assertThat(differences(verify("--status"))).hasSize(1);
             assertThat(Metrics.sum(
                             fixture.daemons().byNode().values(),
@@ -182,7 +182,7 @@ class VerifyIT {
             KafkaNode leader = fixture.destinationLeader(ORDERS);
             flip(leader, 5, LEADER_EPOCH_AT + 3);
             assertThat(differences(verify("--topics", "orders")))
-                    .containsExactly("orders-0 node " + leader.id() + " 50-59 leader epoch 1, at the source 0");
+                    .containsExactly("orders-0 node " + leader.id() + " 50-59 leader epoch 1, on the source 0");
             flip(leader, 5, LEADER_EPOCH_AT + 3);
 
             remove(follower, 7);
@@ -200,7 +200,7 @@ class VerifyIT {
                     .as("all replicas have a batch that the source does not have")
                     .hasSize(4)
                     .contains("orders-0 node " + follower.id() + " 70-79 missing")
-                    .filteredOn(text -> text.endsWith(" 110-119 not at the source"))
+                    .filteredOn(text -> text.endsWith(" 110-119 not on the source"))
                     .hasSize(3);
             assertThat(load.acknowledged()).isPositive();
         }

@@ -61,7 +61,7 @@ final class DashboardsAndAlertsIT {
 
     /** Panels that show something only when something is wrong. */
     private static final Set<String> EMPTY = Set.of(
-            "kmirrord overview, 6 Alerts that fire, A",
+            "kmirrord overview, 6 Firing alerts, A",
             "kmirrord mirror, 13 Failures, A",
             "kmirrord mirror, 14 Not synced, A");
 

@@ -45,8 +45,8 @@ final class FetchResults {
                 if (position == null) {
                     throw new WireException(
                             ErrorCategory.RETRY,
-                            "the source answered partition " + p.partitionIndex() + " of topic " + topic.topic() + " ("
-                                    + topic.topicId() + "), which is not in the session",
+                            "the source returned partition " + p.partitionIndex() + " of topic " + topic.topic() + " ("
+                                    + topic.topicId() + "), which is not in the fetch session",
                             null);
                 }
                 partitions.add(partition(result, position, p, records, raw.message()));

@@ -42,7 +42,7 @@ final class KnownCluster {
      * @throws WireException FATAL if it is another cluster
      */
     synchronized void require(@Nullable String id, Peer peer) {
-        require(id, peer + " answers");
+        require(id, peer + " reports");
     }
 
     /**
@@ -51,7 +51,7 @@ final class KnownCluster {
      * @throws WireException FATAL if it comes from another cluster: then nothing is taken up
      */
     synchronized void update(ClusterMetadata metadata) {
-        require(metadata.clusterId(), "the source answers");
+        require(metadata.clusterId(), "the source reports");
         brokers.putAll(metadata.brokers());
         metadata.topics().forEach(this::update);
     }
@@ -61,8 +61,8 @@ final class KnownCluster {
         if (known != null && id != null && !known.equals(id)) {
             throw WireException.found(
                     Errors.INCONSISTENT_CLUSTER_ID,
-                    who + " as cluster " + id + "; expected: " + known
-                            + ", as before. Check the bootstrap list and the address map");
+                    who + " cluster id " + id + "; expected: " + known
+                            + ", as before. Check the bootstrap servers and the address map");
         }
         clusterId = id == null ? known : id;
     }

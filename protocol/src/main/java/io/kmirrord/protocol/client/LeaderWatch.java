@@ -82,7 +82,7 @@ final class LeaderWatch {
         Futures.onDone(
                 client.metadata(new TopicSelection.Names(topics)), metadata -> loop.execute(() -> again(0)), error -> {
                     if (!closed) {
-                        LOG.warn("leaders of {} topics could not be looked up: {}", topics.size(), error.getMessage());
+                        LOG.warn("failed to look up leaders (topics: {}): {}", topics.size(), error.getMessage());
                     }
                     synchronized (this) {
                         stale.addAll(topics);

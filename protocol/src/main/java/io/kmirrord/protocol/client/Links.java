@@ -126,7 +126,7 @@ final class Links implements AutoCloseable {
     private static WireException all(List<WireException> failures) {
         Set<String> reasons = new LinkedHashSet<>();
         failures.forEach(failure -> reasons.add(String.valueOf(failure.getMessage())));
-        String text = "no broker answered: " + String.join("; ", reasons);
+        String text = "no broker responded: " + String.join("; ", reasons);
         for (WireException failure : failures) {
             if (failure.category() == ErrorCategory.UNAUTHENTICATED) {
                 return failure.withMessage(text);

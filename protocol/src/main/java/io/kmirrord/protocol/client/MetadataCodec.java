@@ -57,13 +57,13 @@ final class MetadataCodec {
     static ClusterMetadata read(MetadataResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (error != Errors.NONE) {
-            throw new WireException(error, "METADATA refused");
+            throw new WireException(error, "METADATA rejected");
         }
         Map<Integer, Endpoint> brokers = new HashMap<>();
         try {
             answer.brokers().forEach(b -> brokers.put(b.nodeId(), new Endpoint(b.host(), b.port())));
         } catch (IllegalArgumentException e) {
-            throw new WireException(ErrorCategory.RETRY, "METADATA names an impossible broker: " + e.getMessage(), e);
+            throw new WireException(ErrorCategory.RETRY, "METADATA lists an invalid broker: " + e.getMessage(), e);
         }
         List<ClusterMetadata.Topic> topics = new ArrayList<>();
         answer.topics().forEach(t -> topics.add(topic(t)));

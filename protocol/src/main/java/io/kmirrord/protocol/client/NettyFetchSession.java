@@ -85,7 +85,7 @@ final class NettyFetchSession implements FetchSession {
                 }
             });
         } catch (RejectedExecutionException e) {
-            fail(new WireException(ErrorCategory.FATAL, "the network threads have ended", e));
+            fail(new WireException(ErrorCategory.FATAL, "the network threads have stopped", e));
         }
         return result;
     }
@@ -112,7 +112,7 @@ final class NettyFetchSession implements FetchSession {
             link.loop().execute(action);
         } catch (RejectedExecutionException e) {
             reservation.release();
-            fail(new WireException(ErrorCategory.FATAL, "the network threads have ended", e));
+            fail(new WireException(ErrorCategory.FATAL, "the network threads have stopped", e));
         }
     }
 
@@ -133,7 +133,7 @@ final class NettyFetchSession implements FetchSession {
         try {
             Errors error = state.handle(raw.message());
             if (error != Errors.NONE) {
-                throw new WireException(error, "FETCH refused by broker " + brokerId);
+                throw new WireException(error, "FETCH rejected by broker " + brokerId);
             }
             result = FetchResults.read(raw, state, reservation);
         } catch (WireException e) {

@@ -83,7 +83,7 @@ final class NettyParallelFetches implements ParallelFetches {
         try {
             Errors error = state.handle(raw.message());
             if (error != Errors.NONE) {
-                throw new WireException(error, "FETCH without a session refused");
+                throw new WireException(error, "FETCH without a session rejected");
             }
             read = FetchResults.read(raw, state, reservation);
         } catch (WireException e) {

@@ -37,14 +37,14 @@ public final class ApiVersionTable {
         if (peer == null) {
             throw WireException.found(
                     Errors.UNSUPPORTED_VERSION,
-                    "the broker does not speak " + api + " (needed: " + low + " to " + high + ")");
+                    "the broker does not support " + api + " (required: versions " + low + " to " + high + ")");
         }
         int version = Math.min(high, peer.max);
         if (version < Math.max(low, peer.min)) {
             throw WireException.found(
                     Errors.UNSUPPORTED_VERSION,
-                    "the broker speaks " + api + " versions " + peer.min + " to " + peer.max + "; needed: " + low
-                            + " to " + high + ". Sources from Kafka 2.1 on are supported");
+                    "the broker supports " + api + " versions " + peer.min + " to " + peer.max + "; required: " + low
+                            + " to " + high + ". Sources must run Kafka 2.1 or later");
         }
         return (short) version;
     }

@@ -128,7 +128,7 @@ public final class ByteBufReadable implements Readable {
     private void checkAvailable(int size) {
         if (size < 0 || size > buffer.readableBytes()) {
             throw new IndexOutOfBoundsException(
-                    "a length field says " + size + " bytes; there are " + buffer.readableBytes());
+                    "a length field specifies " + size + " bytes, but only " + buffer.readableBytes() + " remain");
         }
     }
 }

@@ -167,13 +167,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         InFlight<?> first = inFlight.peek();
         if (first == null) {
             throw new WireException(
-                    ErrorCategory.RETRY, peer + " sent " + length + " bytes that nothing was asked for", null);
+                    ErrorCategory.RETRY, peer + " sent " + length + " bytes with no request in flight", null);
         }
         int most = first.call().maxAnswerBytes();
         if (length > most) {
             throw new WireException(
                     ErrorCategory.RETRY,
-                    peer + " announced " + length + " bytes as the answer to "
+                    peer + " announced " + length + " bytes as the response to "
                             + first.call().api() + "; accepted: at most " + most,
                     null);
         }
@@ -194,7 +194,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
             frame.release();
             WireException mismatch = new WireException(
                     ErrorCategory.RETRY,
-                    peer + " answered correlation id " + correlationId + "; expected: " + first.correlationId(),
+                    peer + " responded with correlation id " + correlationId + "; expected: " + first.correlationId(),
                     null);
             first.fail(mismatch);
             fail(mismatch);
@@ -213,8 +213,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         } catch (RuntimeException e) {
             WireException malformed = new WireException(
                     ErrorCategory.RETRY,
-                    "the answer of " + peer + " to " + call.api() + " version " + entry.version() + " cannot be read: "
-                            + e.getMessage(),
+                    "the response of " + peer + " to " + call.api() + " version " + entry.version()
+                            + " cannot be read: " + e.getMessage(),
                     e);
             entry.fail(malformed);
             fail(malformed);
@@ -271,7 +271,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
         WireException timeout = new WireException(
                 ErrorCategory.RETRY,
-                peer + " did not answer " + entry.call().api() + " within "
+                peer + " did not respond to " + entry.call().api() + " within "
                         + entry.call().timeout().toMillis() + " ms",
                 null);
         inFlight.remove(entry);
@@ -324,10 +324,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     private WireException lost(ApiMessageType api) {
         Throwable reason = cause;
         if (reason instanceof WireException wire) {
-            return wire.withMessage(wire.getMessage() + " (" + api + " not answered)");
+            return wire.withMessage(wire.getMessage() + " (no response to " + api + ")");
         }
         String why = reason == null ? "closed" : String.valueOf(reason.getMessage());
         return new WireException(
-                ErrorCategory.RETRY, "connection to " + peer + " lost, " + api + " not answered: " + why, reason);
+                ErrorCategory.RETRY, "connection to " + peer + " lost, no response to " + api + ": " + why, reason);
     }
 }

@@ -55,7 +55,7 @@ final class Connector {
                     .thenCompose(this::handshake);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
-                    new WireException(ErrorCategory.FATAL, "the network threads have ended", e));
+                    new WireException(ErrorCategory.FATAL, "the network threads have stopped", e));
         }
     }
 
@@ -150,7 +150,8 @@ final class Connector {
             boolean maybeUnwelcome = error.category() == ErrorCategory.RETRY && !connection.served();
             throw maybeUnwelcome
                     ? error.withMessage(error.getMessage()
-                            + ". If that happens each time, the listener may ask for a login: check security.protocol")
+                            + ". If this happens on every attempt, the listener may require authentication: check"
+                            + " security.protocol")
                     : error;
         });
     }
@@ -177,7 +178,7 @@ final class Connector {
                         return apiVersions(connection, ApiVersionsCall.fallback(answer), false);
                     }
                     return CompletableFuture.failedFuture(
-                            new WireException(error, connection.peer() + " refused API_VERSIONS " + version));
+                            new WireException(error, connection.peer() + " rejected API_VERSIONS " + version));
                 });
     }
 
@@ -193,8 +194,9 @@ final class Connector {
                 : "broker " + peer.brokerId() + " advertises " + peer.advertised();
         String via = peer.advertised().equals(peer.reachable())
                 ? ", unreachable from this host (" + why
-                        + "). If it has another address here, name that in the address map"
-                : ", which the address map leads to " + peer.reachable() + ", unreachable from this host (" + why + ")";
+                        + "). If this host reaches it at another address, add that address to the address map"
+                : ", which the address map translates to " + peer.reachable() + ", unreachable from this host (" + why
+                        + ")";
         return new WireException(ErrorCategory.RETRY, who + via, cause);
     }
 }

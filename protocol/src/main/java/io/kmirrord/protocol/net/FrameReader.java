@@ -129,7 +129,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
         if (announced >>> 16 == TLS_ALERT) {
             return new WireException(
                     ErrorCategory.UNAUTHENTICATED,
-                    peer + " speaks TLS: set security.protocol=SSL or SASL_SSL, or connect to another listener",
+                    peer + " uses TLS: set security.protocol=SSL or SASL_SSL, or connect to another listener",
                     null);
         }
         return new WireException(

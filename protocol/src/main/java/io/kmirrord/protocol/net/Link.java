@@ -97,7 +97,7 @@ public final class Link implements AutoCloseable {
                 loop.execute(action);
             }
         } catch (RejectedExecutionException e) {
-            result.completeExceptionally(new WireException(ErrorCategory.FATAL, "the network threads have ended", e));
+            result.completeExceptionally(new WireException(ErrorCategory.FATAL, "the network threads have stopped", e));
         }
     }
 

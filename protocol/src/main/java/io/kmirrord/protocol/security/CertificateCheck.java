@@ -48,21 +48,22 @@ final class CertificateCheck extends X509ExtendedTrustManager {
                 certificate.checkValidity();
             } catch (CertificateExpiredException e) {
                 return "the certificate of " + subject(certificate) + " expired on "
-                        + certificate.getNotAfter().toInstant() + ". Renew it at the source";
+                        + certificate.getNotAfter().toInstant() + ". Renew it on the source";
             } catch (CertificateNotYetValidException e) {
-                return "the certificate of " + subject(certificate) + " is valid from "
-                        + certificate.getNotBefore().toInstant() + " on. Check the clocks of both hosts";
+                return "the certificate of " + subject(certificate) + " is not valid before "
+                        + certificate.getNotBefore().toInstant() + ". Check the clocks of both hosts";
             }
         }
         try {
             jdk.checkServerTrusted(chain, authType);
         } catch (CertificateException e) {
             return "its certificate was issued by " + chain[chain.length - 1].getIssuerX500Principal()
-                    + ", which is not trusted here (" + root(refusal)
-                    + "). Add the certificate of that authority to ssl.truststore.location";
+                    + ", which this host does not trust (" + root(refusal)
+                    + "). Add that authority's certificate to ssl.truststore.location";
         }
         return "its certificate is not for " + host + " but for " + names(chain[0])
-                + ". Renew it with the name that the broker advertises, or correct the name in the bootstrap list";
+                + ". Reissue it with the name that the broker advertises, or correct the name in the bootstrap"
+                + " servers";
     }
 
     private static String subject(X509Certificate certificate) {

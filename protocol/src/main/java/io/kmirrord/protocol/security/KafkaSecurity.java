@@ -96,7 +96,7 @@ public final class KafkaSecurity implements ChannelSecurity, AutoCloseable {
     }
 
     private void forget(SaslLogin known) {
-        var unused = steps.run("the end of a login", () -> {
+        var unused = steps.run("logging out", () -> {
             known.forget();
             return null;
         });

@@ -53,7 +53,7 @@ final class SaslExchange {
         byte[] nothing = new byte[0];
         return exchange.send(new SaslHandshakeRequestData().setMechanism(mechanism))
                 .thenAccept(answer -> checkAccepted((SaslHandshakeResponseData) answer))
-                .thenCompose(accepted -> steps.run("the login for " + peer, () -> login.begin(peer)))
+                .thenCompose(accepted -> steps.run("authentication to " + peer, () -> login.begin(peer)))
                 .thenCompose(client -> {
                     user = client.user();
                     return client.client().hasInitialResponse()
@@ -74,14 +74,14 @@ final class SaslExchange {
         if (error == Errors.UNSUPPORTED_SASL_MECHANISM) {
             throw WireException.found(
                     error,
-                    peer + " does not accept sasl.mechanism " + mechanism + "; accepted there: "
+                    peer + " does not accept sasl.mechanism " + mechanism + "; enabled mechanisms: "
                             + String.join(", ", answer.mechanisms()),
                     null);
         }
         if (error != Errors.NONE) {
             throw WireException.found(
                     error,
-                    peer + " does not log in clients on this listener (" + error
+                    peer + " does not use SASL on this listener (" + error
                             + "): set security.protocol=PLAINTEXT or SSL, or connect to another listener",
                     null);
         }
@@ -90,7 +90,7 @@ final class SaslExchange {
     /** Sends the client's answer to a challenge; without one the exchange is over. */
     private CompletableFuture<Session> answer(
             SaslLogin.Conversation client, byte[] challenge, Session session, int round) {
-        return steps.run("the answer to the SASL challenge of " + peer, () -> {
+        return steps.run("the response to the SASL challenge of " + peer, () -> {
                     if (round == 1 && ScramMechanism.isScram(mechanism)) {
                         checkIterations(challenge);
                     }
@@ -113,7 +113,7 @@ final class SaslExchange {
         int most = ScramMechanism.forMechanismName(mechanism).maxIterations();
         if (requested > most) {
             throw new SaslException(
-                    "the broker asks for " + requested + " SCRAM iterations; accepted: at most " + most);
+                    "the broker requests " + requested + " SCRAM iterations; accepted: at most " + most);
         }
     }
 
@@ -126,7 +126,7 @@ final class SaslExchange {
                         String why = answer.errorMessage() == null ? error.message() : answer.errorMessage();
                         throw WireException.found(
                                 error,
-                                peer + " refused the login" + who() + ": " + why + ". Check its credentials",
+                                peer + " rejected authentication" + who() + ": " + why + ". Check the credentials",
                                 null);
                     }
                     Session session = new Session(answer.sessionLifetimeMs());
@@ -137,7 +137,7 @@ final class SaslExchange {
     }
 
     private String who() {
-        return user == null ? " by " + mechanism : " of " + user + " by " + mechanism;
+        return user == null ? " with " + mechanism : " of " + user + " with " + mechanism;
     }
 
     /** Converts a local error to a {@link WireException}. A refusal is returned unchanged. */
@@ -150,10 +150,10 @@ final class SaslExchange {
         if (error instanceof TimeoutException) {
             return new WireException(
                     ErrorCategory.RETRY,
-                    "the login at " + peer + " took longer than " + LIMIT.toSeconds() + " s",
+                    "authentication to " + peer + " took longer than " + LIMIT.toSeconds() + " s",
                     error);
         }
-        String message = "the login" + who() + " at " + peer + " failed: " + reason(error);
+        String message = "authentication" + who() + " to " + peer + " failed: " + reason(error);
         return isNetwork(error)
                 ? new WireException(ErrorCategory.RETRY, message, error)
                 : WireException.found(Errors.SASL_AUTHENTICATION_FAILED, message, error);

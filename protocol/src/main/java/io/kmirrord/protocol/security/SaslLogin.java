@@ -140,7 +140,7 @@ final class SaslLogin {
                         configured(clientHandlerClass)));
         if (client == null) {
             throw new SaslException("sasl.mechanism " + settings.mechanism()
-                    + " is not known; accepted: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER, GSSAPI");
+                    + " is not supported; accepted: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER, GSSAPI");
         }
         return new Conversation(client, subject);
     }

@@ -45,8 +45,7 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
         }
         if (find(NotSslRecordException.class, error) != null) {
             return unauthenticated(
-                    peer
-                            + " does not speak TLS: set security.protocol=PLAINTEXT or SASL_PLAINTEXT, or connect to another"
+                    peer + " does not use TLS: set security.protocol=PLAINTEXT or SASL_PLAINTEXT, or connect to another"
                             + " listener",
                     error);
         }
@@ -64,12 +63,12 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
                 ErrorCategory.RETRY,
                 "the TLS connection to " + peer + " was lost"
                         + (error.getMessage() == null ? "" : " (" + error.getMessage() + ")")
-                        + ". If that happens each time, its listener may speak plain text: check security.protocol",
+                        + ". If this happens on every attempt, the listener may use plaintext: check security.protocol",
                 error);
     }
 
     private WireException ofAlert(String alert, Throwable error) {
-        String refusal = peer + " refused the TLS connection (alert " + alert + "): ";
+        String refusal = peer + " rejected the TLS connection (alert " + alert + "): ";
         return switch (alert) {
             case "bad_certificate",
                     "certificate_required",
@@ -82,16 +81,16 @@ final class TlsFailures extends ChannelInboundHandlerAdapter {
                 unauthenticated(
                         refusal
                                 + (ownCertificate
-                                        ? "the client certificate in ssl.keystore.location has expired, or its authority is not"
-                                                + " trusted there"
-                                        : "it asks for a client certificate, set ssl.keystore.location"),
+                                        ? "the client certificate in ssl.keystore.location has expired, or the broker does not trust its"
+                                                + " authority"
+                                        : "it requires a client certificate; set ssl.keystore.location"),
                         error);
             case "handshake_failure", "protocol_version", "insufficient_security" ->
                 unauthenticated(
                         refusal
-                                + "no TLS version or cipher suite in common, check ssl.enabled.protocols and ssl.cipher.suites",
+                                + "no TLS version or cipher suite in common; check ssl.enabled.protocols and ssl.cipher.suites",
                         error);
-            default -> new WireException(ErrorCategory.RETRY, refusal + "see the log of the broker", error);
+            default -> new WireException(ErrorCategory.RETRY, refusal + "check the broker's log", error);
         };
     }
 

@@ -60,7 +60,7 @@ public final class TokenLogin extends OAuthBearerLoginCallbackHandler {
         } catch (IOException | RuntimeException e) {
             // The login module would drop the reason of the one, and show the stack trace of the other.
             unavailable = !refused(e);
-            wanted.error("unavailable", "there is no token from " + origin + ": " + innermost(e), null);
+            wanted.error("unavailable", "cannot get a token from " + origin + ": " + innermost(e), null);
             return;
         }
         OAuthBearerToken token = wanted.token();

@@ -390,7 +390,7 @@ final class NettyWireClientTest {
     void aPartitionThatWasNotAskedForFailsTheFetch() throws Exception {
         fetchAnswers(fetched(4, data(9, records(10))));
         try (FetchSession session = session()) {
-            assertThat(failure(session.fetch(at(A0, 5), List.of()))).hasMessageContaining("not in the session");
+            assertThat(failure(session.fetch(at(A0, 5), List.of()))).hasMessageContaining("not in the fetch session");
             assertThat(resources.budget().reservedBytes()).isZero();
         }
     }
@@ -425,7 +425,7 @@ final class NettyWireClientTest {
                 WireException error = failure(other.metadata(TopicSelection.none()));
                 assertThat(error.category()).isEqualTo(ErrorCategory.RETRY);
                 assertThat(error)
-                        .hasMessageContaining("no broker answered")
+                        .hasMessageContaining("no broker responded")
                         .hasMessageContaining("bootstrap address " + nobody)
                         .hasMessageContaining("unreachable from this host");
             }

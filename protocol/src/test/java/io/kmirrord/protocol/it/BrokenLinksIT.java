@@ -287,7 +287,7 @@ final class BrokenLinksIT {
                 reader.readTo(ends(partitions), LIMIT);
             }
             expectTheLog(reader, partitions, 1, 2);
-            assertThat(reader.troubles()).anyMatch(t -> t.contains("did not answer FETCH within 3100 ms"));
+            assertThat(reader.troubles()).anyMatch(t -> t.contains("did not respond to FETCH within 3100 ms"));
         } finally {
             faults.shutdownNow();
         }

@@ -110,7 +110,7 @@ final class SecuredSourceIT {
         client.put("ssl.enabled.protocols", version);
         WireException refusal = refusal(client);
         assertThat(refusal.category()).isEqualTo(ErrorCategory.UNAUTHENTICATED);
-        assertThat(refusal).hasMessageContaining("asks for a client certificate, set ssl.keystore.location");
+        assertThat(refusal).hasMessageContaining("requires a client certificate; set ssl.keystore.location");
 
         IssuedCertificate own = authority.issue("client-" + version, "dns:client");
         client.put("ssl.keystore.type", "PEM");
@@ -135,7 +135,7 @@ final class SecuredSourceIT {
                 "sasl.jaas.config", (key, jaas) -> String.valueOf(jaas).replace("password=\"", "password=\"no "));
         WireException refusal = refusal(client);
         assertThat(refusal.category()).isEqualTo(ErrorCategory.UNAUTHENTICATED);
-        assertThat(refusal).hasMessageContaining("refused the login of mirror by " + mechanism);
+        assertThat(refusal).hasMessageContaining("rejected authentication of mirror with " + mechanism);
     }
 
     @Test
@@ -151,15 +151,15 @@ final class SecuredSourceIT {
                 CertificateAuthority.create(CLUSTERS.dir().resolve("foreign"))
                         .trustPem()
                         .toString());
-        assertThat(refusal(client)).hasMessageContaining("which is not trusted here");
+        assertThat(refusal(client)).hasMessageContaining("which this host does not trust");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "SSL, SASL, may speak plain text",
-        "PLAINTEXT, TLS, speaks TLS: set security.protocol=SSL",
-        "PLAINTEXT, SASL, may ask for a login",
-        "SASL_SSL, TLS, does not log in clients on this listener",
+        "SSL, SASL, may use plaintext",
+        "PLAINTEXT, TLS, uses TLS: set security.protocol=SSL",
+        "PLAINTEXT, SASL, may require authentication",
+        "SASL_SSL, TLS, does not use SASL on this listener",
     })
     void aListenerOfAnotherProtocolIsNamed(String protocol, Listener listener, String hint) throws Exception {
         Map<String, Object> client = listeners.client(Listener.SASL, "PLAIN");

@@ -129,7 +129,7 @@ final class ConnectionTest {
     void bytesThatNobodyAskedForEndTheConnection() {
         channel.writeInbound(Unpooled.buffer().writeInt(100));
         assertThat(channel.isOpen()).isFalse();
-        assertThat(error(ask())).hasMessageContaining("nothing was asked for");
+        assertThat(error(ask())).hasMessageContaining("with no request in flight");
     }
 
     @Test
@@ -160,7 +160,7 @@ final class ConnectionTest {
         channel.advanceTimeBy(1, TimeUnit.SECONDS);
         channel.runScheduledPendingTasks();
         channel.runPendingTasks();
-        assertThat(error(first)).hasMessage("broker 3 at broker:9092 did not answer METADATA within 30000 ms");
+        assertThat(error(first)).hasMessage("broker 3 at broker:9092 did not respond to METADATA within 30000 ms");
         assertThat(error(second).category()).isEqualTo(ErrorCategory.RETRY);
         assertThat(channel.isOpen()).isFalse();
     }
@@ -187,7 +187,7 @@ final class ConnectionTest {
             channel.runScheduledPendingTasks();
         }
         channel.runPendingTasks();
-        assertThat(error(asked)).hasMessageContaining("did not answer");
+        assertThat(error(asked)).hasMessageContaining("did not respond");
     }
 
     @Test
@@ -346,7 +346,7 @@ final class ConnectionTest {
         CompletableFuture<MetadataResponseData> asked = ask();
         channel.writeInbound(Unpooled.buffer().writeInt(Call.MOST_ANSWER_BYTES + 1));
         assertThat(error(asked))
-                .hasMessageContaining("broker 3 at broker:9092 announced 16777217 bytes as the answer to METADATA")
+                .hasMessageContaining("broker 3 at broker:9092 announced 16777217 bytes as the response to METADATA")
                 .hasMessageContaining("at most 16777216");
         assertThat(channel.isOpen()).isFalse();
     }

@@ -133,7 +133,7 @@ final class FrameReaderTest {
     void aTlsAlertIsNamedAsWhatItIs() {
         ByteBuf alert = Unpooled.wrappedBuffer(new byte[] {0x15, 3, 3, 0, 2, 2, 80});
         assertThatThrownBy(() -> channel.writeInbound(alert))
-                .hasMessageContaining("broker 1 speaks TLS: set security.protocol=SSL or SASL_SSL")
+                .hasMessageContaining("broker 1 uses TLS: set security.protocol=SSL or SASL_SSL")
                 .isInstanceOfSatisfying(
                         WireException.class, e -> assertThat(e.category()).isEqualTo(ErrorCategory.UNAUTHENTICATED));
     }

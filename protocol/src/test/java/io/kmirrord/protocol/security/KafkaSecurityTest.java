@@ -120,8 +120,8 @@ final class KafkaSecurityTest {
         }));
         assertThat(error.category()).isEqualTo(ErrorCategory.UNAUTHENTICATED);
         assertThat(error)
-                .hasMessageContaining("the login of mirror by SCRAM-SHA-256 at broker 3 at broker:9092 failed")
-                .hasMessageContaining("asks for 2147483647 SCRAM iterations; accepted: at most 16384");
+                .hasMessageContaining("authentication of mirror with SCRAM-SHA-256 to broker 3 at broker:9092 failed")
+                .hasMessageContaining("requests 2147483647 SCRAM iterations; accepted: at most 16384");
     }
 
     @Test

@@ -39,7 +39,6 @@ public record SalvageManifest(RecordKey.Salvage key, RecordValue.Salvage value) 
         if (record.key() instanceof RecordKey.Salvage key && record.value() instanceof RecordValue.Salvage value) {
             return new SalvageManifest(key, value);
         }
-        throw new IOException(
-                "not the manifest of a salvage but " + record.key() + "; accepted: a record of type Salvage");
+        throw new IOException("not a salvage manifest but " + record.key() + "; accepted: a record of type Salvage");
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.export;
 
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -75,16 +76,17 @@ public final class StateExport {
         if (!force && !parsed.header().clusterId().equals(topic.clusterId())) {
             throw new StateTopicException(
                     Reason.INVALID,
-                    "the export is of cluster " + parsed.header().clusterId() + ", this is cluster " + topic.clusterId()
-                            + ": its states speak of logs that are not here. Connect to the right cluster, or force it");
+                    "the export is from cluster " + parsed.header().clusterId() + ", but this is cluster "
+                            + topic.clusterId()
+                            + ": its states describe another cluster's logs. Connect to the right cluster, or use --force");
         }
         return topic.readToEnd(StateExport::contents).thenCompose(present -> {
             if (present > 0 && !force) {
-                return CompletableFuture.failedFuture(new StateTopicException(
-                        Reason.NOT_EMPTY,
-                        "the state topic holds " + present
-                                + " records. An import joins them with those of the file, of "
-                                + "which the newest win: force it if that is what you want"));
+                return CompletableFuture.failedFuture(
+                        new StateTopicException(
+                                Reason.NOT_EMPTY,
+                                "the state topic already contains " + Plural.of(present, "record")
+                                        + ". An import merges the file into the topic, and the newest records win; use --force to merge"));
             }
             return write(writer, parsed.records())
                     .thenCompose(written -> continueAs(topic, writer, parsed).thenApply(done -> written));
@@ -143,8 +145,8 @@ public final class StateExport {
                 records.add(format.record(line));
             }
             if (records.size() != header.records()) {
-                throw new IOException("the header promises " + header.records() + " records and " + records.size()
-                        + " follow: the file was cut off");
+                throw new IOException("the header declares " + Plural.of(header.records(), "record")
+                        + ", but the file has " + records.size() + ": the file is incomplete");
             }
             return new Parsed(
                     header,

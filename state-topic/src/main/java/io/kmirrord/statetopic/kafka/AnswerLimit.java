@@ -42,7 +42,10 @@ public final class AnswerLimit {
             }
             field(holder, LIMIT).setInt(holder, BYTES);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.warn("answers to {} are not bounded with this Java or this release of Kafka's clients", client, e);
+            LOG.warn(
+                    "cannot limit the size of responses to {} with this version of Java or of the Kafka clients",
+                    client,
+                    e);
         }
     }
 

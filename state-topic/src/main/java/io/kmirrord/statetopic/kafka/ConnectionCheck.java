@@ -29,7 +29,7 @@ public final class ConnectionCheck {
                 if (spoken.isPresent() && !spoken.get().equalsIgnoreCase(configured)) {
                     throw new StateTopicException(
                             Reason.LOGIN_REFUSED,
-                            address + " speaks " + spoken.get() + ", and security.protocol of this client is "
+                            address + " uses " + spoken.get() + ", but this client's security.protocol is "
                                     + configured);
                 }
                 return List.of();

@@ -81,7 +81,7 @@ public final class ListenerProbe {
             return Integer.parseInt(
                     address.substring(address.lastIndexOf(':') + 1).strip());
         } catch (NumberFormatException e) {
-            throw new IOException("'" + address + "' is no address; accepted: host:port", e);
+            throw new IOException("'" + address + "' is not a valid address; accepted: host:port", e);
         }
     }
 

@@ -18,7 +18,7 @@ public final class Problems {
 
     /** As the other, for what takes no right of its own. */
     public static StateTopicException of(Throwable error, String what, StateTopicConfig config) {
-        return of(error, what, "a right, see the brokers' log of denied requests", config);
+        return of(error, what, "a permission; see the brokers' authorizer log", config);
     }
 
     /**
@@ -49,7 +49,8 @@ public final class Problems {
                 Reason.UNREACHABLE,
                 what + " at " + config.bootstrapServers() + ": " + text(cause) + ". "
                         + (isSilence(cause)
-                                ? "Check that brokers run there and that the network and the security settings let this client in"
+                                ? "Check that the brokers are running and that the network and security settings allow this"
+                                        + " client to connect"
                                 : "See the brokers' logs"),
                 cause);
     }

@@ -95,7 +95,7 @@ public final class KafkaProgressReader implements ProgressReader {
                     throw new StateTopicException(
                             Reason.TIMEOUT,
                             "topic " + config.progressTopic() + " was not read within " + config.timeout()
-                                    + ". Check the leaders of its partitions, or ask with a longer timeout");
+                                    + ". Check the leaders of its partitions, or retry with a longer timeout");
                 }
                 consumer.poll(POLL).forEach(record -> take(record, mirror, histories));
             }

@@ -75,7 +75,7 @@ public final class KafkaProgressWriter implements ProgressWriter {
         } catch (InterruptedException e) {
             LOG.debug("Closed amid a write of progress", e);
         } catch (RuntimeException e) {
-            LOG.warn("Progress is not written any more", e);
+            LOG.warn("Progress can no longer be written", e);
         } finally {
             closed = true;
         }
@@ -103,7 +103,7 @@ public final class KafkaProgressWriter implements ProgressWriter {
         if (!failing.getAndSet(true)) {
             String topic = config.progressTopic();
             LOG.warn(
-                    "Progress was dropped; said again once it was written in between: {}",
+                    "Dropped a progress report; not logged again until a write succeeds: {}",
                     Problems.of(error, "writing to topic " + topic, "WRITE on topic " + topic, config)
                             .getMessage());
         }

@@ -54,13 +54,15 @@ final class FormatCheck {
     static String text(Verdict verdict, String topic) {
         return switch (verdict) {
             case OURS, NEW -> "";
-            case NOT_SET_UP -> "topic " + topic + " is empty. mirrorctl create and mirrorctl state import set it up";
+            case NOT_SET_UP ->
+                "topic " + topic + " is empty. Initialize it with mirrorctl create or mirrorctl state import";
             case FOREIGN ->
-                "topic " + topic + " is not in the format of kmirrord, or the record that says so is gone: its "
-                        + "partition 0 holds no Magic record. Set another state.topic; if it was ours, restore it";
+                "topic " + topic
+                        + " is not in kmirrord's format, or its format record is missing: partition 0 contains no Magic"
+                        + " record. Set another state.topic, or restore the topic if it belonged to kmirrord";
             case NEWER ->
-                "topic " + topic + " is in a newer format than " + VERSION
-                        + ", the newest that this release reads. Use the release that wrote it";
+                "topic " + topic + " has a format newer than version " + VERSION
+                        + ", the latest that this release supports. Use the release that wrote it";
         };
     }
 }

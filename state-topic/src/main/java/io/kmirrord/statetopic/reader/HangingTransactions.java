@@ -53,7 +53,7 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
                         : open(oldEnds).thenCompose(found -> abort(found, ids)))
                 .exceptionally(problem -> {
                     LOG.warn(
-                            "Partitions {} of topic {} have records behind an open transaction, which cannot be aborted: {}",
+                            "Partitions {} of topic {} have records blocked by an open transaction that cannot be aborted: {}",
                             oldEnds.keySet(),
                             topic,
                             Problems.text(Problems.unwrap(problem)));
@@ -127,7 +127,7 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
                 .filter(producer -> ids.contains(producer.producerId()))
                 .forEach(producer -> aborts.add(Answers.future(Transactions.abort(admin, partition, producer)))));
         if (!aborts.isEmpty()) {
-            LOG.warn("Aborting transactions of producers {} in topic {}: they are past their timeout", ids, topic);
+            LOG.warn("Aborting transactions of producers {} in topic {}: they have exceeded their timeout", ids, topic);
         }
         return CompletableFuture.allOf(aborts.toArray(CompletableFuture[]::new));
     }

@@ -20,8 +20,9 @@ import org.apache.kafka.common.Uuid;
  */
 final class HealthRules {
     private static final int CHECKS = 5;
-    private static final String REMEDY = ". Stop the daemons, find out what happened, restore the topic or use "
-            + "'mirrorctl state import', and start them again: the fences hold meanwhile";
+    private static final String REMEDY =
+            ". Stop the daemons, determine the cause, restore the topic or use 'mirrorctl state import',"
+                    + " and restart the daemons; the fences remain in force in the meantime";
 
     private record Wait(long end, long sinceMs) {}
 
@@ -132,7 +133,7 @@ final class HealthRules {
             long first = firstStarts.getOrDefault(start.getKey(), 0L);
             if (start.getValue() > first) {
                 return "records of partition " + start.getKey() + " of topic " + topic
-                        + " were deleted: it began at offset " + first + " and begins at " + start.getValue();
+                        + " were deleted: its log start offset moved from " + first + " to " + start.getValue();
             }
         }
         return "";
@@ -147,7 +148,7 @@ final class HealthRules {
             long read = seen.readBefore().getOrDefault(end.getKey(), 0L);
             if (end.getValue() < read) {
                 return "partition " + end.getKey() + " of topic " + topic + " was read up to offset " + read
-                        + " and ends at " + end.getValue();
+                        + " but now ends at " + end.getValue();
             }
         }
         return "";
@@ -181,9 +182,8 @@ final class HealthRules {
         }
         return silent.isEmpty() && unread.isEmpty()
                 ? ""
-                : "topic " + topic + " cannot be read whole for more than " + patienceMs / 1_000 + " s: partitions "
-                        + silent
-                        + " do not answer, partitions " + unread
-                        + " are not read to where they ended. Check their leaders, and transactions left open";
+                : "topic " + topic + " has not been fully readable for more than " + patienceMs / 1_000
+                        + " s: partitions " + silent + " are not responding, and partitions " + unread
+                        + " have not been read to their end. Check their leaders, and check for open transactions";
     }
 }

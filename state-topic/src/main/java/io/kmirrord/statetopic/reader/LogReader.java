@@ -88,7 +88,7 @@ final class LogReader implements AutoCloseable {
                         .append(partition)
                         .append(" was read up to offset ")
                         .append(offset)
-                        .append(", which its log does not have any more;"));
+                        .append(", which is no longer in its log;"));
         return text.substring(0, text.length() - 1);
     }
 

@@ -122,7 +122,7 @@ public final class Opening {
                         throw e;
                     }
                     // Without this thread the daemon would hear of no stop any more.
-                    LOG.error("Topic {} could not be read; goes on in a second", config.stateTopic(), e);
+                    LOG.error("Failed to read topic {}; retrying in one second", config.stateTopic(), e);
                     LockSupport.parkNanos(AGAIN.toNanos());
                 }
             }
@@ -135,7 +135,7 @@ public final class Opening {
     private Set<Integer> partitions(TopicMonitor monitor) {
         Set<Integer> all = IntStream.range(0, StatePartitions.COUNT).boxed().collect(Collectors.toSet());
         if (readableOnly) {
-            all.retainAll(answers.get(monitor.leaders(), "asking for leaders of topic " + config.stateTopic())
+            all.retainAll(answers.get(monitor.leaders(), "looking up the leaders of topic " + config.stateTopic())
                     .keySet());
         }
         return all;
@@ -188,8 +188,8 @@ public final class Opening {
         }
         if (!magic(intake).equals(Optional.ofNullable(FormatCheck.RECORD.value()))) {
             LOG.warn(
-                    "Topic {} holds records of kmirrord, and {} where its first record says the format: somebody"
-                            + " replaced that one. See who may write to the topic",
+                    "Topic {} contains kmirrord records, but its format record was overwritten with {}. Check"
+                            + " which principals can write to the topic",
                     config.stateTopic(),
                     magic(intake).map(Object::toString).orElse("nothing"));
         }

@@ -71,7 +71,9 @@ final class ReadBarrier {
                 .append(" of ")
                 .append(offset)
                 .append("; "));
-        return unknown.isEmpty() ? text.toString() : text + "partitions " + unknown + " do not say where they end; ";
+        return unknown.isEmpty()
+                ? text.toString()
+                : text + "the end offsets of partitions " + unknown + " are unknown; ";
     }
 
     void done(@Nullable StateTopicException failure) {

@@ -90,7 +90,7 @@ final class ReadBarriers {
                         new StateTopicException(
                                 Reason.TIMEOUT,
                                 "the state topic was not read to its end in time: " + barrier.missing(read)
-                                        + "check the leaders of these partitions, and transactions left open"));
+                                        + "check the leaders of these partitions, and check for open transactions"));
             }
         }
     }

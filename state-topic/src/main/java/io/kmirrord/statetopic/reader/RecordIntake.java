@@ -61,6 +61,6 @@ final class RecordIntake {
         return expected == record.partition()
                 ? decoded
                 // Readers that wait for its own partition would not see it, and no tombstone would end it.
-                : new Decoded.Unreadable(Decoded.Cause.MALFORMED, "its key belongs into partition " + expected);
+                : new Decoded.Unreadable(Decoded.Cause.MALFORMED, "its key belongs in partition " + expected);
     }
 }

@@ -53,19 +53,18 @@ public final class TopicMemory {
         } catch (IOException e) {
             throw new StateTopicException(
                     Reason.INVALID,
-                    "the id of topic " + topic + " is remembered in " + file + ", which cannot be used: " + e
-                            + ". Let the user of this process write there, or set another data.dir",
+                    "the id of topic " + topic + " is stored in " + file + ", which cannot be used: " + e
+                            + ". Give the user of this process write access to it, or set another data.dir",
                     e);
         }
     }
 
     private String replaced(Uuid known, Uuid present) {
-        return "topic " + topic + " has the id " + present + ", and until now the one with the id " + known
-                + " was acted on (" + file
-                + "): it was deleted and made anew, and the desired states of the mirrors and "
-                + "where they stood is gone. Write an export back with mirrorctl state import, with --force if the new "
-                + "topic has records: every daemon follows it. Without one, remove that file on every node: mirrors then "
-                + "start as if they had never been";
+        return "topic " + topic + " has id " + present + ", but this daemon last used id " + known + " (" + file
+                + "): the topic was deleted and recreated, so the mirrors' desired states and positions are"
+                + " lost. Restore an export with mirrorctl state import, with --force if the new topic has"
+                + " records; every daemon then uses it. Without an export, remove that file on every node;"
+                + " mirrors then start with no history";
     }
 
     private Optional<Uuid> recall() throws IOException {
@@ -76,7 +75,7 @@ public final class TopicMemory {
         try {
             return Optional.of(Uuid.fromString(text));
         } catch (IllegalArgumentException e) {
-            throw new IOException("it holds '" + text + "'; accepted: the id of a topic", e);
+            throw new IOException("it contains '" + text + "'; accepted: the id of a topic", e);
         }
     }
 

@@ -144,6 +144,6 @@ final class TopicMonitor {
 
     StateTopicException problem(Throwable error) {
         return Problems.of(
-                error, "asking for topic " + config.stateTopic(), "DESCRIBE on topic " + config.stateTopic(), config);
+                error, "looking up topic " + config.stateTopic(), "DESCRIBE on topic " + config.stateTopic(), config);
     }
 }

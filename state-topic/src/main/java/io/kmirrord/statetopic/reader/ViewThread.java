@@ -144,7 +144,7 @@ final class ViewThread {
 
     private void failed(String text) {
         if (!text.equals(lastFailure)) {
-            LOG.warn("The state topic was not read, trying again: {}", text);
+            LOG.warn("Failed to read the state topic; retrying: {}", text);
             lastFailure = text;
         }
         inbox.await(AFTER_FAILURE);

@@ -53,7 +53,8 @@ final class InSyncSetting {
                     "ALTER_CONFIGS on topic " + topic.name());
             LOG.info("Topic {} has {}={} now", topic.name(), TopicSettings.MIN_ISR, TopicSettings.MIN_ISR_VALUE);
         } catch (StateTopicException e) {
-            LOG.warn("Topic {} keeps its {}", topic.name(), TopicSettings.MIN_ISR, e);
+            LOG.warn(
+                    "Failed to change the config of topic {}; {} is unchanged", topic.name(), TopicSettings.MIN_ISR, e);
         }
     }
 }

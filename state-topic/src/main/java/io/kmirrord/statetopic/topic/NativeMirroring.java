@@ -26,9 +26,8 @@ final class NativeMirroring {
             throw new StateTopicException(
                     Reason.NATIVE_MIRRORING,
                     "feature " + FEATURE + " is finalized at " + level
-                            + " on this cluster; accepted: 0. Its brokers mirror "
-                            + "natively and own topic " + stateTopic + ": stop the mirrors of kmirrord and use the "
-                            + "brokers' own, or lower the feature to 0");
+                            + " on this cluster; accepted: 0. Its brokers mirror natively and own topic " + stateTopic
+                            + ": stop kmirrord's mirrors and use native mirroring, or downgrade the feature to 0");
         }
     }
 }

@@ -49,7 +49,7 @@ final class ReplicaRaise {
         try {
             carryOut(topic.name(), plan, replicas);
         } catch (StateTopicException e) {
-            LOG.warn("Topic {} stays with fewer than {} replicas", topic.name(), replicas, e);
+            LOG.warn("Failed to increase the replication factor of topic {} to {}", topic.name(), replicas, e);
         }
     }
 

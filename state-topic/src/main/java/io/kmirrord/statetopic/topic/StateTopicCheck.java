@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.topic;
 
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.StatePartitions;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +25,16 @@ record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
      */
     static StateTopicCheck ofState(TopicFacts topic, int registered) {
         if (topic.partitions() != StatePartitions.COUNT) {
-            return refuse("topic " + topic.name() + " has " + topic.partitions() + " partitions; accepted: "
-                    + StatePartitions.COUNT + ", always. Something else made it: set another state.topic, or delete it "
-                    + "if nobody needs it");
+            return refuse("topic " + topic.name() + " has " + Plural.of(topic.partitions(), "partition")
+                    + "; accepted: exactly " + StatePartitions.COUNT
+                    + ". It was created or altered outside kmirrord: set another state.topic, or delete the topic if"
+                    + " it is unused");
         }
         String policy = topic.config(TopicSettings.CLEANUP_POLICY);
         if (!policy.equals("compact")) {
-            return refuse(
-                    "topic " + topic.name() + " has cleanup.policy=" + policy + "; accepted: compact. Records may be "
-                            + "gone already: compare 'mirrorctl state export' with a backup, then set it with kafka-configs");
+            return refuse("topic " + topic.name() + " has cleanup.policy=" + policy
+                    + "; accepted: compact. Records may already have been deleted: compare 'mirrorctl state export'"
+                    + " with a backup, then set the policy with kafka-configs");
         }
         List<String> warnings = new ArrayList<>(replication(topic, registered));
         atMost(topic, TopicSettings.SEGMENT_BYTES, TopicSettings.STATE_SEGMENT_BYTES, warnings);
@@ -53,7 +55,7 @@ record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
                 policy.equals("delete")
                         ? List.of()
                         : List.of("topic " + topic.name() + " has cleanup.policy=" + policy
-                                + ": it grows for ever; set delete"));
+                                + ", so it grows indefinitely; set cleanup.policy=delete with kafka-configs"));
     }
 
     private static StateTopicCheck refuse(String text) {
@@ -64,14 +66,15 @@ record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
         List<String> warnings = new ArrayList<>();
         int replicas = TopicSettings.replicas(registered);
         if (topic.replicas() < replicas) {
-            warnings.add("topic " + topic.name() + " has partitions of " + topic.replicas() + " replicas; " + replicas
-                    + " are possible with " + registered + " registered brokers. A daemon that opens it adds them");
+            warnings.add("topic " + topic.name() + " has partitions with " + Plural.of(topic.replicas(), "replica")
+                    + "; " + replicas + " are possible with " + registered
+                    + " registered brokers. A daemon adds them when it opens the topic");
         }
         if (number(topic, TopicSettings.MIN_ISR) > 1) {
             warnings.add("topic " + topic.name() + " has " + TopicSettings.MIN_ISR + "="
                     + topic.config(TopicSettings.MIN_ISR)
-                    + ": with fewer brokers left nothing can be failed over. A daemon"
-                    + " that opens it while all replicas are in sync sets " + TopicSettings.MIN_ISR_VALUE);
+                    + ": failover is impossible with fewer in-sync replicas. A daemon sets it to "
+                    + TopicSettings.MIN_ISR_VALUE + " when it opens the topic while all replicas are in sync");
         }
         if (!topic.config(TopicSettings.UNCLEAN).equals("false")) {
             warnings.add(drift(topic, TopicSettings.UNCLEAN, "false"));

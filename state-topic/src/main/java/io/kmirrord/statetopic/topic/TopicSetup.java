@@ -98,8 +98,8 @@ public final class TopicSetup {
         return new StateTopicException(
                 Reason.NOT_FOUND,
                 "topic " + config.stateTopic() + " does not exist at " + config.bootstrapServers()
-                        + ". mirrorctl create makes it, mirrorctl state import makes it from an export; or name the "
-                        + "topic that the daemons use");
+                        + ". Create it with mirrorctl create, restore it from an export with mirrorctl state import, or"
+                        + " specify the topic that the daemons use");
     }
 
     private Optional<TopicDescription> existing(NewTopic topic, boolean create) {
@@ -135,8 +135,8 @@ public final class TopicSetup {
             if (answers.deadline().passed()) {
                 throw new StateTopicException(
                         Reason.TIMEOUT,
-                        "topic " + topic + " was created but has not got leaders within " + config.timeout()
-                                + ". See the controller's log");
+                        "topic " + topic + " was created but has no leaders after " + config.timeout()
+                                + ". Check the controller's log");
             }
             LockSupport.parkNanos(STEP_NANOS);
         }

@@ -91,8 +91,8 @@ record AdminOpenTransactions(StateTopicConfig config) implements OpenTransaction
         });
         if (!failed.isEmpty()) {
             LOG.warn(
-                    "A transaction may stay open in partitions {} of topic {}, and hide later records until its"
-                            + " coordinator is back. Find it with kafka-transactions.sh find-hanging. First error: {}",
+                    "A transaction may remain open in partitions {} of topic {} and hide later records until its"
+                            + " coordinator recovers. Find it with kafka-transactions.sh find-hanging. First error: {}",
                     failed.keySet(),
                     config.stateTopic(),
                     Problems.text(Problems.unwrap(failed.firstEntry().getValue())));

@@ -81,7 +81,7 @@ final class AsyncSender implements AutoCloseable {
                 ? refused.failure()
                 : new StateTopicException(
                         Reason.TIMEOUT,
-                        "topic " + config.stateTopic() + " did not take the records: " + Problems.text(cause),
+                        "topic " + config.stateTopic() + " did not accept the records: " + Problems.text(cause),
                         cause);
     }
 

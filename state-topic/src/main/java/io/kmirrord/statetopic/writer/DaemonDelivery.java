@@ -116,7 +116,7 @@ final class DaemonDelivery implements Delivery {
     private Attempt withoutTransaction(List<PendingWrite> writes, boolean giveUp) {
         AsyncSender current = sender;
         if (current == null) {
-            LOG.warn("No transaction can be committed: topic {} is written without", config.stateTopic());
+            LOG.warn("Transactions cannot be committed; writing to topic {} without transactions", config.stateTopic());
             current = new AsyncSender(factory.get(), config);
             sender = current;
         }
@@ -136,7 +136,8 @@ final class DaemonDelivery implements Delivery {
                 return attempt;
             }
             if (!isAnswered(first)) {
-                return new Attempt.Again(new TimeoutException("records of a transaction are not written again yet"));
+                return new Attempt.Again(
+                        new TimeoutException("the records of a transaction have not been rewritten yet"));
             }
             again.clear();
         }
@@ -151,7 +152,7 @@ final class DaemonDelivery implements Delivery {
             return false;
         } catch (ExecutionException e) {
             // It would be refused each time, and hold up all other states.
-            LOG.error("States that were written before are lost, as the topic does not take them again", e);
+            LOG.error("Previously written states are lost: the topic rejected them when they were rewritten", e);
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }

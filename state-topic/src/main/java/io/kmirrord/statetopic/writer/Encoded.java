@@ -28,7 +28,7 @@ final class Encoded {
                 throw new StateTopicException(
                         Reason.INVALID,
                         "the record of " + record.key() + " has " + bytes + " bytes; accepted: at most "
-                                + MAX_RECORD_BYTES + ". Give the mirror fewer patterns or settings");
+                                + MAX_RECORD_BYTES + ". Reduce the number of patterns or settings of the mirror");
             }
             encoded.add(new ProducerRecord<>(topic, StatePartitions.of(record.key()), key, value));
         }

@@ -64,7 +64,7 @@ final class PlainDelivery implements Delivery {
         return new Attempt.Refused(new StateTopicException(
                 Reason.TIMEOUT,
                 "topic " + config.stateTopic() + " did not acknowledge the records within " + config.timeout() + ": "
-                        + Problems.text(cause) + ". They may be written all the same; writing them again does no harm",
+                        + Problems.text(cause) + ". They may have been written anyway; it is safe to retry",
                 cause));
     }
 

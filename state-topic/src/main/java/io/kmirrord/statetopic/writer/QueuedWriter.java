@@ -117,7 +117,8 @@ public final class QueuedWriter implements StateWriter {
         } catch (InterruptException e) {
             LOG.debug("The writer {} was closed amid a write", name, e);
         } catch (RuntimeException e) {
-            LOG.error("The writer {} of the state topic ends by a defect of its own", name, e);
+            LOG.error(
+                    "The writer {} of the state topic stopped because of a bug in kmirrord; please report it", name, e);
         } finally {
             queue.close();
             StateTopicException why = fenced ? fencedException() : closed();
@@ -163,7 +164,7 @@ public final class QueuedWriter implements StateWriter {
         if (group.size() > 1) {
             group.forEach(pending -> deliver(List.of(pending)));
         } else if (group.isEmpty()) {
-            LOG.warn("The writer of the state topic is not ready; it tries again with the first write", failure);
+            LOG.warn("The writer of the state topic is not ready; retrying on the first write", failure);
         } else {
             fail(group, failure);
         }
@@ -171,7 +172,7 @@ public final class QueuedWriter implements StateWriter {
 
     private boolean again(List<PendingWrite> group, int failures, Throwable cause) {
         if (failures == 1) {
-            LOG.warn("{} writes to the state topic are tried again: {}", group.size(), Problems.text(cause));
+            LOG.warn("Retrying writes to the state topic ({} pending): {}", group.size(), Problems.text(cause));
         }
         if (queue.awaitClose(Duration.ofMillis(BACKOFF.delayMs(failures, 0)))) {
             fail(group, closed());
@@ -192,8 +193,8 @@ public final class QueuedWriter implements StateWriter {
         return new StateTopicException(
                 Reason.FENCED,
                 "another writer " + name + " of topic " + topicName
-                        + " took over: two daemons run for the same node. Stop "
-                        + "one of them; if this one is to stay, restart it after that");
+                        + " took over: two daemons are running for the same node. Stop one of them; if you keep this"
+                        + " one, restart it afterwards");
     }
 
     @Override
@@ -202,7 +203,7 @@ public final class QueuedWriter implements StateWriter {
         if (!Threads.join(runner, GRACE)) {
             runner.interrupt();
             if (!Threads.join(runner, GRACE)) {
-                LOG.warn("The writer {} does not end", name);
+                LOG.warn("The writer {} did not stop in time", name);
             }
         }
     }

@@ -30,7 +30,7 @@ record TimeoutOwnership(StateTopicConfig config, int nodeId, int timeoutMs) impl
                 return false;
             }
             String id = ClientSettings.transactionalId(config, nodeId);
-            throw Problems.of(e, "asking who writes as " + id, "DESCRIBE on transactional id " + id, config);
+            throw Problems.of(e, "looking up the producer of " + id, "DESCRIBE on transactional id " + id, config);
         }
     }
 

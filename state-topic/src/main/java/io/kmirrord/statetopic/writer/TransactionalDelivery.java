@@ -111,7 +111,7 @@ final class TransactionalDelivery implements Delivery {
             }
             if (!commit(current)) {
                 discard();
-                return new Attempt.Again(new TimeoutException("the commit of a transaction is not answered"));
+                return new Attempt.Again(new TimeoutException("no response to a transaction commit"));
             }
             committed = records;
             doubtful = List.of();
@@ -140,7 +140,7 @@ final class TransactionalDelivery implements Delivery {
                 current.commitTransaction();
                 return true;
             } catch (TimeoutException e) {
-                LOG.warn("The commit of a transaction is not answered: {}", e.getMessage());
+                LOG.warn("No response to a transaction commit: {}", e.getMessage());
             } catch (InterruptException e) {
                 throw e;
             } catch (KafkaException e) {
@@ -149,7 +149,7 @@ final class TransactionalDelivery implements Delivery {
                 }
                 // The producer gave up meanwhile. An abort would wait for the same coordinator, while a failover waits
                 // for us.
-                LOG.warn("The commit of a transaction stays unanswered: {}", e.getMessage());
+                LOG.warn("Still no response to a transaction commit; its outcome is unknown: {}", e.getMessage());
                 return false;
             }
         }
@@ -219,7 +219,7 @@ final class TransactionalDelivery implements Delivery {
             try {
                 current.close(Duration.ZERO);
             } catch (KafkaException e) {
-                LOG.warn("The producer of the state topic did not close well", e);
+                LOG.warn("Failed to close the producer of the state topic", e);
             }
         }
     }

@@ -24,7 +24,7 @@ final class WriteError {
         if (cause instanceof AuthorizationException || cause instanceof AuthenticationException) {
             // A producer without any topic to write to is refused its id, with an error that speaks of the cluster.
             String right = cause instanceof TransactionalIdAuthorizationException
-                    ? "WRITE on the transactional ids that begin with kmirrord-" + config.stateTopic() + "-"
+                    ? "WRITE on the transactional ids with the prefix kmirrord-" + config.stateTopic() + "-"
                     : "WRITE on topic " + config.stateTopic();
             return new Attempt.Refused(Problems.of(cause, "writing to topic " + config.stateTopic(), right, config));
         }
@@ -33,8 +33,8 @@ final class WriteError {
                 || cause instanceof PolicyViolationException) {
             return new Attempt.Refused(new StateTopicException(
                     Reason.INVALID,
-                    "topic " + config.stateTopic() + " does not take the record: " + Problems.text(cause)
-                            + ". Check max.message.bytes of the topic and the brokers' policies",
+                    "topic " + config.stateTopic() + " rejected the record: " + Problems.text(cause)
+                            + ". Check the topic's max.message.bytes and the brokers' policies",
                     cause));
         }
         return new Attempt.Again(cause);

@@ -101,7 +101,7 @@ final class ListenerProbeTest {
                 .startsWith("127.0.0.1:1: ");
         assertThatThrownBy(() -> ConnectionCheck.explain(StateTopicConfig.of("127.0.0.1:1, " + saslSsl)))
                 .isInstanceOf(StateTopicException.class)
-                .hasMessage(saslSsl + " speaks SASL_SSL, and security.protocol of this client is PLAINTEXT");
+                .hasMessage(saslSsl + " uses SASL_SSL, but this client's security.protocol is PLAINTEXT");
     }
 
     @Test

@@ -42,7 +42,7 @@ final class FormatCheckTest {
     @Test
     void eachRefusalSaysWhatToDo() {
         assertThat(FormatCheck.text(Verdict.FOREIGN, "t")).contains("topic t", "Set another state.topic");
-        assertThat(FormatCheck.text(Verdict.NEWER, "t")).contains("newer format than 1", "Use the release");
+        assertThat(FormatCheck.text(Verdict.NEWER, "t")).contains("format newer than version 1", "Use the release");
         assertThat(FormatCheck.text(Verdict.NOT_SET_UP, "t")).contains("mirrorctl create");
     }
 }

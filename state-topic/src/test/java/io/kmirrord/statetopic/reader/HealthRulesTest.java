@@ -83,7 +83,7 @@ final class HealthRulesTest {
     void recordsDeletedBelowAnOffsetAreALoss() {
         Health health = judge(CHECKS, seen(OURS, Map.of(), Map.of(0, 0L, 1, 8L), Map.of(0, 0L, 1, 9L)));
         assertThat(health.state()).isEqualTo(State.LOST);
-        assertThat(health.text()).contains("partition 1", "began at offset 7 and begins at 8");
+        assertThat(health.text()).contains("partition 1", "its log start offset moved from 7 to 8");
     }
 
     @Test
@@ -107,7 +107,7 @@ final class HealthRulesTest {
     void anEndBelowWhatWasReadMayBeThatOfADeposedLeader() {
         Health health = judge(50, well(9, 8));
         assertThat(health.state()).isEqualTo(State.UNREACHABLE);
-        assertThat(health.text()).contains("partition 0", "read up to offset 9 and ends at 8");
+        assertThat(health.text()).contains("partition 0", "read up to offset 9 but now ends at 8");
         assertThat(judge(1, well(9, 9))).isEqualTo(Health.HEALTHY);
     }
 
@@ -118,7 +118,7 @@ final class HealthRulesTest {
         assertThat(judge.judge(silent, PATIENCE_MS)).isEqualTo(Health.HEALTHY);
         Health health = judge.judge(silent, PATIENCE_MS + 1);
         assertThat(health.state()).isEqualTo(State.UNREACHABLE);
-        assertThat(health.text()).contains("partitions [1] do not answer");
+        assertThat(health.text()).contains("partitions [1] are not responding");
         assertThat(judge.judge(well(5, 5), PATIENCE_MS + 2)).isEqualTo(Health.HEALTHY);
         assertThat(judge.judge(silent, PATIENCE_MS + 3)).as("counts anew").isEqualTo(Health.HEALTHY);
     }
@@ -126,7 +126,7 @@ final class HealthRulesTest {
     @Test
     void aPartitionThatIsNotReadToWhereItEndedIsNoticed() {
         assertThat(judge.judge(well(5, 9), 0)).isEqualTo(Health.HEALTHY);
-        assertThat(judge.judge(well(8, 20), PATIENCE_MS + 1).text()).contains("partitions [0] are not read");
+        assertThat(judge.judge(well(8, 20), PATIENCE_MS + 1).text()).contains("partitions [0] have not been read");
     }
 
     @Test

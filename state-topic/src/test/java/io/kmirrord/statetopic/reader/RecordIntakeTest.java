@@ -89,7 +89,7 @@ final class RecordIntakeTest {
         assertThat(intake.skipped().texts())
                 .singleElement()
                 .asString()
-                .endsWith("its key belongs into partition " + place);
+                .endsWith("its key belongs in partition " + place);
     }
 
     @Test

@@ -57,7 +57,8 @@ final class StateTopicCheckTest {
         TopicFacts topic = asCreated(3);
         assertThat(StateTopicCheck.ofState(new TopicFacts("t", 12, 3, topic.configs()), 3)
                         .refusal())
-                .hasValueSatisfying(text -> assertThat(text).contains("topic t has 12 partitions; accepted: 50"));
+                .hasValueSatisfying(
+                        text -> assertThat(text).contains("topic t has 12 partitions; accepted: exactly 50"));
         for (String policy : List.of("delete", "compact,delete")) {
             assertThat(StateTopicCheck.ofState(with(topic, "cleanup.policy", policy), 3)
                             .refusal())
@@ -91,7 +92,7 @@ final class StateTopicCheckTest {
         assertThat(StateTopicCheck.ofState(asCreated(1), 3).warnings())
                 .singleElement()
                 .asString()
-                .contains("of 1 replicas; 3 are possible");
+                .contains("with 1 replica; 3 are possible");
     }
 
     @Test

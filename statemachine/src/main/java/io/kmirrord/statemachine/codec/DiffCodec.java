@@ -153,7 +153,11 @@ public final class DiffCodec {
                         new Unread(string(line, 0), Side.valueOf(string(line, 1)), string(line, 2), string(line, 3))));
         int omitted = more(details, UNREAD);
         if (omitted > 0) {
-            unread.add(new Unread("others", Side.SOURCE, omitted + " more could not be read", "see the first ones"));
+            unread.add(new Unread(
+                    "others",
+                    Side.SOURCE,
+                    omitted + " more could not be read",
+                    "correct the errors listed above, then retry"));
         }
         return new DiffAnswer(subjects, differences, unread, more);
     }

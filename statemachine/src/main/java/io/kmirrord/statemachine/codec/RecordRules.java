@@ -50,9 +50,9 @@ record RecordRules(long writtenMs) {
     private record Rule(String accepted, Predicate<Object> test) {}
 
     private static final Rule ANY_ID = text("1 to 200 of the characters a-z A-Z 0-9 . _ -", ID);
-    private static final Rule ANY_WORD = text("a word of capitals", WORD);
+    private static final Rule ANY_WORD = text("an upper-case word", WORD);
     private static final Rule ANY_SALVAGE = text("<topic>-<partition>/<numbers>", SALVAGE_ID);
-    private static final Rule GIVEN = new Rule("a text that is not empty", value -> !((String) value).isEmpty());
+    private static final Rule GIVEN = new Rule("a non-empty string", value -> !((String) value).isEmpty());
     private static final Rule GENERATION = number(1, MOST_LONG);
     private static final Rule COUNT = number(0, MOST_LONG);
     private static final Rule PARTITION = number(0, MOST_PARTITIONS);
@@ -197,8 +197,8 @@ record RecordRules(long writtenMs) {
     }
 
     private String tooHigh(String what, long number) {
-        return what + " is " + number + ", more than can be by " + Instant.ofEpochMilli(writtenMs)
-                + ", when it was written; compare the clock of the host that wrote it";
+        return what + " is " + number + ", which is too high for a record written at " + Instant.ofEpochMilli(writtenMs)
+                + "; check the clock of the host that wrote it";
     }
 
     private static @Nullable Rule other(Object value) {

@@ -140,7 +140,7 @@ public final class StateCodec {
                 // Compaction would keep it beside the record of the same key, for ever.
                 return unreadable(
                         Decoded.Cause.MALFORMED,
-                        "a key that is not written as kmirrord writes it; accepted: "
+                        "a key that is not in kmirrord's canonical form; accepted: "
                                 + new String(encode(decodedKey), StandardCharsets.UTF_8));
             }
             RecordValue decodedValue = value == null ? null : read(value, VALUES);

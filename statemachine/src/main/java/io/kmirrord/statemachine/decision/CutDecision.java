@@ -42,8 +42,8 @@ public sealed interface CutDecision {
         if (!empties) {
             return new Cut(new PlannedCut(agreed, false, log.lastEpoch(), -1));
         }
-        String what = "the cut at " + agreed + " empties the log [" + log.logStart() + ".." + log.leo() + ")"
-                + (fullCopy ? " because a cleaner has passed it and keys below it may be gone" : "");
+        String what = "truncating to offset " + agreed + " empties the log [" + log.logStart() + ".." + log.leo() + ")"
+                + (fullCopy ? " because the log cleaner has passed that offset and keys below it may be lost" : "");
         if (consent.recovery() && !log.controlOnly()) {
             return new Refused(new Failure(SOURCE_LOST_DATA, what));
         }
@@ -73,7 +73,8 @@ public sealed interface CutDecision {
         }
         return new Failure(
                 CUT_OVER_LIMIT,
-                "the cut at " + cut.offset() + " removes " + records + " records, " + bytes + " bytes; limits: "
-                        + limits.maxRecords() + " records, " + limits.maxBytes() + " bytes");
+                "truncating to offset " + cut.offset() + " removes " + records
+                        + (records == 1 ? " record, " : " records, ") + bytes + " bytes; limits: " + limits.maxRecords()
+                        + " records, " + limits.maxBytes() + " bytes");
     }
 }

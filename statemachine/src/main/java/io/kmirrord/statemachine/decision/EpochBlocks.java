@@ -62,7 +62,7 @@ public final class EpochBlocks {
     public static int stopEpoch(int highestSeen) throws EpochLimitException {
         long epoch = ((long) highestSeen / BLOCK + 1) * BLOCK;
         if (epoch > MAX_EPOCH) {
-            throw new EpochLimitException("no block of epochs is left above " + highestSeen);
+            throw new EpochLimitException("no block of leader epochs is left above " + highestSeen);
         }
         return (int) epoch;
     }

@@ -5,92 +5,126 @@ package io.kmirrord.statemachine.decision;
 public enum FailureCode {
     /** The daemon's release cannot read the mirror's settings, or use them. */
     SETTINGS_UNUSABLE(
-            true, "correct the mirror's settings, or run daemons of a release that knows them; stop needs neither"),
+            true,
+            "correct the settings with mirrorctl config, or upgrade the daemons to a release that supports"
+                    + " them; mirrorctl stop works without either"),
     /** A host has no usable profile of the mirror's source. */
-    SOURCE_PROFILE_UNUSABLE(true, "write or correct the file that the message names, on the host that it names"),
+    SOURCE_PROFILE_UNUSABLE(
+            true, "create or correct the source profile named in the message, on the host named in the message"),
     SOURCE_TOPIC_NOT_ALLOWED(
             true,
-            "add the topic to 'topics' in the file that the message names, on the host of every node, or stop the topic"),
+            "add the topic to 'topics' in the source profile named in the message, on every node's host,"
+                    + " or stop the topic"),
     /** TLS or SASL failed. */
     SOURCE_UNAUTHENTICATED(
             true,
-            "correct the login or the certificate that the message names, in the source's profile on each host or at the"
-                    + " source; the daemons try again by themselves, seldom enough that no account is locked"),
-    SOURCE_UNREACHABLE(true, "check the network, the source's brokers and the mirror's credentials"),
-    SOURCE_UNAUTHORIZED(true, "give the mirror's principal READ and DESCRIBE on the topic, or check its credentials"),
-    SOURCE_UNSUPPORTED(true, "upgrade the source's brokers to Kafka 2.1 or later"),
+            "correct the credentials or the certificate named in the message, in the source profile on"
+                    + " each host or on the source; the daemons retry automatically, at long intervals to avoid an"
+                    + " account lockout"),
+    SOURCE_UNREACHABLE(true, "check the network, the source brokers and the mirror's credentials"),
+    SOURCE_UNAUTHORIZED(
+            true, "grant the mirror's principal READ and DESCRIBE on the source topic, or check its credentials"),
+    SOURCE_UNSUPPORTED(true, "upgrade the source brokers to Kafka 2.1 or later"),
     /** The source answered with an error that neither time nor other metadata heals, and that has no code of its own. */
-    SOURCE_REFUSED(true, "read the source's answer in the message"),
+    SOURCE_REFUSED(
+            true,
+            "look up the error from the message in the source brokers' logs, correct its cause, then run"
+                    + " mirrorctl recover"),
     /** Nothing of that cluster was taken. */
-    SOURCE_OTHER_CLUSTER(true, "point the mirror at the cluster that it was made for, or create another mirror"),
-    SOURCE_TOPIC_DELETED(false, "stop the topic to keep the copy, or remove it from the mirror"),
+    SOURCE_OTHER_CLUSTER(
+            true, "point the mirror at its original source cluster, or create another mirror for the new cluster"),
+    SOURCE_TOPIC_DELETED(false, "stop the topic to keep the replicated records, or remove it from the mirror"),
     /** The source has fewer partitions: they were added here by hand. */
-    SOURCE_PARTITION_MISSING(true, "add the partition at the source, or recreate the topic here without it"),
-    SOURCE_TOPIC_RECREATED(false, "stop the topic to keep the copy; the new topic needs a new copy"),
+    SOURCE_PARTITION_MISSING(true, "add the partition on the source, or recreate the destination topic without it"),
+    SOURCE_TOPIC_RECREATED(
+            false,
+            "stop the topic to keep the replicated records; the new source topic must be replicated from" + " scratch"),
     SOURCE_DIVERGED(
             false,
-            "the source lost records by an unclean election: stop to keep this copy, or set "
-                    + "mirror.support.unclean.leader.election=true and recover to follow it"),
+            "the source lost records in an unclean leader election: stop the topic to keep them on the"
+                    + " destination, or set mirror.support.unclean.leader.election=true and run mirrorctl recover to"
+                    + " truncate them"),
     SOURCE_LOST_DATA(
-            false, "the source holds less than this copy: stop to keep the copy; start --overwrite-local empties it"),
+            false,
+            "the source has fewer records than the destination: stop the topic to keep them; only if they"
+                    + " are not needed, start --overwrite-local empties the destination log"),
     /** The source reported a divergence, and then nothing of the copy parts from it. */
     SOURCE_UNSTABLE(
             true,
-            "check the source's elections; if it ends below the first offset of the copy: start --overwrite-local"),
-    MIRROR_LOOP(true, "stop one of the mirrors that the message names"),
-    REVERSE_NOT_STOPPED(true, "stop the reverse mirror at the source first"),
-    POSITION_UNREADABLE(true, "give the mirror's principal READ on the source's state topic"),
+            "check leader elections on the source; if the source log ends below the destination's log"
+                    + " start offset and the destination's records are not needed, run start --overwrite-local"),
+    MIRROR_LOOP(true, "stop one of the mirrors named in the message"),
+    REVERSE_NOT_STOPPED(true, "stop the reverse mirror on the source cluster first"),
+    POSITION_UNREADABLE(true, "grant the mirror's principal READ on the source's state topic"),
     CUT_OVER_LIMIT(
             false,
-            "start again with --confirm-cut, or stop to keep the records; max.cut.records and max.cut.bytes are the limits"),
-    CUT_TO_EMPTY(false, "start again with --overwrite-local if this log may be emptied"),
+            "the truncation exceeds max.cut.records or max.cut.bytes: stop the topic to keep the records,"
+                    + " or start it again with --confirm-cut to truncate them"),
+    CUT_TO_EMPTY(
+            false,
+            "stop the topic to keep its records; only if they are not needed, start it again with"
+                    + " --overwrite-local, which empties the destination log"),
     /** By its checksum, or because it ends inside a batch here. */
-    TAIL_DIFFERS(false, "the last common record differs at the source: verify, then start --overwrite-local"),
-    SALVAGE_FAILED(true, "do what the message says; mostly: free space where salvage.dir lies"),
-    REPLICAS_LAG(true, "bring the replicas back that the message names, or reassign them away"),
-    CORRUPT_EPOCH(true, "a batch carries an epoch above the source's leader epoch: check the source's disks"),
-    CORRUPT_DATA(true, "check the source's disks"),
+    TAIL_DIFFERS(
+            false,
+            "the last common record differs on the source: run mirrorctl verify; only if the destination's"
+                    + " records are not needed, run start --overwrite-local"),
+    SALVAGE_FAILED(true, "correct the cause given in the message; usually, free disk space in salvage.dir"),
+    REPLICAS_LAG(true, "restore the replicas named in the message, or reassign them to other brokers"),
+    CORRUPT_EPOCH(true, "a batch has an epoch above the source's leader epoch: check the source brokers' disks"),
+    CORRUPT_DATA(true, "check the source brokers' disks"),
     UNSAFE_BATCH(
             true,
-            "find out who wrote the batch at the source, and delete it there (kafka-delete-records); for an honest one raise"
-                    + " append.unpacked.max.bytes"),
+            "identify the producer of the batch on the source; if the batch is legitimate, raise"
+                    + " append.unpacked.max.bytes; otherwise delete it on the source with kafka-delete-records,"
+                    + " which also deletes all earlier records"),
     EPOCH_LIMIT(
             false,
-            "the leader epochs of the topic are used up: stop it, recreate it at the source, and start it again"),
+            "the topic has exhausted its leader epochs: stop it, recreate it on the source, and start it" + " again"),
     STATE_ROLLED_BACK(
-            false, "the fence in the metadata log is newer than the state topic: restore it with state import"),
-    FENCE_REFUSED(false, "read the message of the bridge"),
+            false,
+            "the fence in the metadata log is newer than the state topic: restore the state topic with"
+                    + " mirrorctl state import"),
+    FENCE_REFUSED(false, "correct the cause that the storage bridge gives in the message, then run mirrorctl recover"),
     /** The fence says STOPPED for this generation: another daemon ended what this one is ending. */
-    ALREADY_OPEN(false, "nothing if the desired state is STOPPED; else restore the state topic with state import"),
+    ALREADY_OPEN(
+            false,
+            "no action is needed if the desired state is STOPPED; otherwise restore the state topic with"
+                    + " mirrorctl state import"),
     /** The fence belongs to a later generation, begun while this partition had no leader. */
-    GENERATION_OVERTAKEN(false, "nothing if the topic was started again; else restore the state topic"),
+    GENERATION_OVERTAKEN(
+            false,
+            "no action is needed if the topic was started again; otherwise restore the state topic with"
+                    + " mirrorctl state import"),
     /** Also by a bridge of another release, until the broker was upgraded. */
-    BRIDGE_REFUSED(true, "read the message of the bridge"),
+    BRIDGE_REFUSED(true, "correct the cause that the storage bridge gives in the message, then run mirrorctl recover"),
     BRIDGE_UNAVAILABLE(true, "check the broker and its storage bridge, and that the cluster has an active controller"),
-    NOT_ENOUGH_REPLICAS(true, "bring replicas back until min.insync.replicas is met"),
-    STORAGE_ERROR(true, "check the destination's disks"),
+    NOT_ENOUGH_REPLICAS(true, "restore replicas until min.insync.replicas is met"),
+    STORAGE_ERROR(true, "check the destination brokers' disks"),
     /** Between describing the log and cutting it a transaction marker was appended, or retention or a cleaner passed the cut. */
-    LOG_MOVED(true, "nothing: the cut is tried again"),
+    LOG_MOVED(true, "no action is needed: the truncation is retried automatically"),
     RECORD_TOO_LARGE(
             true,
-            "nothing where the message names segment.bytes: the next round of the config sync raises it here; else raise "
-                    + "the bridge's max.frame.bytes"),
+            "if the message names segment.bytes, the next config sync raises it automatically; otherwise"
+                    + " raise max.frame.bytes of the storage bridge"),
     /** Also until retention at the source has removed such records. */
-    OLD_MESSAGE_FORMAT(true, "rewrite the topic at the source in message format 2 (Kafka 0.11 and later)"),
+    OLD_MESSAGE_FORMAT(true, "rewrite the source topic in message format 2 (Kafka 0.11 and later)"),
     FOREIGN_WRITE(
             false,
-            "the log holds batches that are not the source's: stop to keep them, or compare both logs and start "
-                    + "--overwrite-local"),
-    DISK_LOW(true, "free space in the broker's log directories"),
-    GAP(false, "set on.gap=continue and recover to go on behind the gap"),
+            "the destination log contains batches that are not from the source: stop the topic to keep"
+                    + " them; only if a comparison of both logs shows that they are not needed, run start"
+                    + " --overwrite-local"),
+    DISK_LOW(true, "free disk space in the broker's log directories"),
+    GAP(false, "set on.gap=continue and run mirrorctl recover to resume replication after the gap"),
     /** The source removed tombstones before they were copied. */
     LONG_PAUSE(
             false,
-            "start again with --overwrite-local to copy it anew, or set on.long.pause=ignore and recover to keep keys that "
-                    + "were deleted at the source"),
+            "start the topic again with --overwrite-local to replicate it from scratch, or set"
+                    + " on.long.pause=ignore and run mirrorctl recover to keep keys that were deleted on the source"),
     TIERED_STORAGE(true, "set remote.storage.enable=false on the destination topic"),
-    DESTINATION_DELETED(false, "the topic was deleted at the destination: stop it, then start it to copy it anew"),
-    UNEXPECTED(true, "read the daemon's log and report it");
+    DESTINATION_DELETED(
+            false, "the topic was deleted on the destination: stop it, then start it to replicate it from scratch"),
+    UNEXPECTED(true, "find the error in the log of the partition leader's daemon and report it as a kmirrord bug");
 
     private final boolean retryable;
     private final String remedy;

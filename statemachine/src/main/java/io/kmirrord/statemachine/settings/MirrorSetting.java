@@ -20,7 +20,7 @@ public final class MirrorSetting {
             SourceSettings.PROFILE,
             "",
             Names::profile,
-            "name of the [source profile](sources.md) on the daemons' hosts. `create --source NAME` sets it");
+            "Name of the [source profile](sources.md) on the daemons' hosts. Set by `create --source NAME`");
     static final Setting<List<String>> SOURCE_BOOTSTRAP = TABLE.optional(
             SourceSettings.BOOTSTRAP,
             List.of(),
@@ -31,124 +31,142 @@ public final class MirrorSetting {
             "source.address.map",
             "",
             SourceSettings::addresses,
-            "with `source.bootstrap.servers`: for a source whose brokers advertise addresses that cannot be reached from"
-                    + " here, as behind NAT or a tunnel: `advertised:port=reachable:port`, comma-separated");
-    static final Setting<Long> SOURCE_METADATA_POLL =
-            TABLE.number("source.metadata.poll.ms", 1_000, 100, 60_000, "between two requests for topics and leaders");
+            "Used with `source.bootstrap.servers` when the source brokers advertise addresses that the"
+                    + " destination cannot reach, for example behind NAT or a tunnel: comma-separated"
+                    + " `advertised:port=reachable:port` entries");
+    static final Setting<Long> SOURCE_METADATA_POLL = TABLE.number(
+            "source.metadata.poll.ms", 1_000, 100, 60_000, "Interval between metadata requests to the source");
     static final Setting<Long> SOURCE_CONNECT_TIMEOUT = TABLE.number(
-            "source.connect.timeout.ms", 10_000, 100, 300_000, "for a connection to a broker of the source");
+            "source.connect.timeout.ms", 10_000, 100, 300_000, "Timeout for connecting to a source broker");
     static final Setting<Long> SOURCE_REQUEST_TIMEOUT =
-            TABLE.number("source.request.timeout.ms", 30_000, 1_000, 600_000, "for an answer of the source");
+            TABLE.number("source.request.timeout.ms", 30_000, 1_000, 600_000, "Timeout for a request to the source");
 
     static final Setting<Long> FETCH_BYTES_PER_SECOND = TABLE.number(
             MirrorSettings.FETCH_BYTES_PER_SECOND,
             0,
             0,
             1L << 40,
-            "what each daemon fetches for the mirror at most; `0`: no [limit](daemon.md#limits)");
+            "Maximum fetch throughput of the mirror, per daemon; `0` means no [limit](daemon.md#limits)");
 
     static final Setting<Integer> REPLICATION_FACTOR = TABLE.integer(
             "replication.factor",
             -1,
             -1,
             Short.MAX_VALUE,
-            "of topics that are made here; `-1`: the destination's `default.replication.factor`, which is 1 unless its"
-                    + " brokers set it");
+            "Replication factor of topics created on the destination; `-1` uses the destination's"
+                    + " `default.replication.factor`, which defaults to 1");
     static final Setting<Long> MAX_CUT_RECORDS = TABLE.number(
             "max.cut.records",
             100_000,
             0,
             Long.MAX_VALUE,
-            "a start that would remove more records of a partition waits for `--confirm-cut`");
-    static final Setting<Long> MAX_CUT_BYTES =
-            TABLE.number("max.cut.bytes", 1L << 30, 0, Long.MAX_VALUE, "the same in bytes");
+            "Maximum number of records that a start truncates from a partition without `--confirm-cut`");
+    static final Setting<Long> MAX_CUT_BYTES = TABLE.number(
+            "max.cut.bytes",
+            1L << 30,
+            0,
+            Long.MAX_VALUE,
+            "Maximum number of bytes that a start truncates from a partition without `--confirm-cut`");
     static final Setting<OnGap> ON_GAP = TABLE.choice(
             "on.gap",
             OnGap.CONTINUE,
-            "when the source removed records before they were copied: `continue` behind the gap, or `fail`");
+            "Action when the source deleted records before they were replicated: `continue` after the gap,"
+                    + " or `fail`");
     static final Setting<OnLongPause> ON_LONG_PAUSE = TABLE.choice(
             "on.long.pause",
             OnLongPause.FAIL,
-            "when a compacted topic was not read for so long that deletions may have been missed; see"
-                    + " [Missed tombstones](retention.md#missed-tombstones)");
+            "Action when a compacted topic was not replicated for so long that tombstones may have been"
+                    + " missed; see [Missed tombstones](retention.md#missed-tombstones)");
     static final Setting<OnSourceDelete> ON_SOURCE_DELETE = TABLE.choice(
             "on.source.delete",
             OnSourceDelete.KEEP,
-            "when a topic was deleted at the source: `keep` it read-only, or `stop` it");
+            "Action when a topic is deleted on the source: `keep` it read-only, or `stop` it");
     static final Setting<Boolean> SUPPORT_UNCLEAN_ELECTION = TABLE.flag(
             "mirror.support.unclean.leader.election",
             false,
-            "follow a source that lost records in an unclean election, by cutting them here too");
+            "Whether to truncate the destination to match a source that lost records in an unclean leader"
+                    + " election");
 
     static final Setting<Long> RETRY_INITIAL_BACKOFF = TABLE.number(
             "retry.initial.backoff.ms",
             RetryPolicy.DEFAULT.initialMs(),
             1,
             3_600_000,
-            "until a FAILED partition is tried again; doubles with each failure");
-    static final Setting<Long> RETRY_MAX_BACKOFF =
-            TABLE.number("retry.max.backoff.ms", RetryPolicy.DEFAULT.maxMs(), 1, DAY_MS, "the longest such delay");
+            "Initial delay before a FAILED partition is retried; doubles with each failure");
+    static final Setting<Long> RETRY_MAX_BACKOFF = TABLE.number(
+            "retry.max.backoff.ms",
+            RetryPolicy.DEFAULT.maxMs(),
+            1,
+            DAY_MS,
+            "Maximum delay between retries of a FAILED partition");
     static final Setting<Integer> RETRY_MAX_ATTEMPTS = TABLE.integer(
             "retry.max.attempts",
             RetryPolicy.DEFAULT.maxAttempts(),
             0,
             1_000_000,
-            "then it waits for `mirrorctl recover`");
+            "Number of automatic retries, after which a FAILED partition waits for `mirrorctl recover`");
 
     static final Setting<List<String>> GROUPS_INCLUDE = TABLE.text(
             "groups.include",
             ".*",
             GroupSettings::list,
-            "[consumer groups](consumer-groups.md) whose offsets are synced: ids and RE2 patterns of whole ids,"
-                    + " comma-separated");
-    static final Setting<List<String>> GROUPS_EXCLUDE =
-            TABLE.optional("groups.exclude", List.of(), GroupSettings::list, "the same, stronger");
+            "[Consumer groups](consumer-groups.md) whose offsets are synced: comma-separated group ids and"
+                    + " RE2 patterns that match the whole id");
+    static final Setting<List<String>> GROUPS_EXCLUDE = TABLE.optional(
+            "groups.exclude",
+            List.of(),
+            GroupSettings::list,
+            "Consumer groups to exclude, in the same format; takes precedence over `groups.include`");
     static final Setting<Long> GROUPS_INTERVAL = TABLE.number(
             "groups.sync.interval.ms",
             10_000,
             100,
             DAY_MS,
-            "interval of the group sync; after a failover groups read again at most what they read within it");
+            "Interval between group offset syncs. After a failover, consumers reprocess the records that"
+                    + " they consumed since the last sync");
 
-    static final Setting<Map<String, String>> TOPIC_CONFIG = TABLE.prefixed(
-            "topic.config.", "value of the [topic config](topic-configs.md) KEY here, whatever the source has");
+    static final Setting<Map<String, String>> TOPIC_CONFIG =
+            TABLE.prefixed("topic.config.", "Overrides the [topic config](topic-configs.md) KEY on the destination");
     static final Setting<Set<String>> TOPIC_PROPERTIES_EXCLUDE = TABLE.optional(
             "topic.properties.exclude",
             Set.of(),
             ConfigSettings::keys,
-            "further keys of topic configs that are not taken over, comma-separated");
+            "Additional topic configs that are not synced, comma-separated");
     static final Setting<Long> CONFIGS_INTERVAL =
-            TABLE.number("configs.sync.interval.ms", 30_000, 100, DAY_MS, "interval of the config sync");
+            TABLE.number("configs.sync.interval.ms", 30_000, 100, DAY_MS, "Interval between topic config syncs");
     static final Setting<OnShrink> ON_SOURCE_SHRINK = TABLE.choice(
             "on.source.shrink",
             OnShrink.DELAY,
-            "what becomes of settings by which the source keeps less, and of"
-                    + " [large deletions](retention.md) there: `delay`, `apply` at once, or `keep`:"
-                    + " never");
-    static final Setting<Long> SOURCE_SHRINK_DELAY =
-            TABLE.number("source.shrink.delay.ms", DAY_MS, 0, 365L * DAY_MS, "how long the source must have held it");
+            "Action when the source reduces its retention or [deletes many records](retention.md): `delay`"
+                    + " the change, `apply` it immediately, or `keep` the records");
+    static final Setting<Long> SOURCE_SHRINK_DELAY = TABLE.number(
+            "source.shrink.delay.ms",
+            DAY_MS,
+            0,
+            365L * DAY_MS,
+            "How long such a change must persist on the source before `on.source.shrink=delay` applies it");
 
     static final Setting<Boolean> ACLS_ENABLED =
-            TABLE.flag("acls.sync.enabled", false, "whether [ACLs](acls.md) are followed");
-    static final Setting<List<AclRule>> ACLS_INCLUDE =
-            TABLE.optional("acls.include", List.of(), AclRule::list, "the scope; must be there if ACLs are followed");
+            TABLE.flag("acls.sync.enabled", false, "Whether [ACLs](acls.md) are synced");
+    static final Setting<List<AclRule>> ACLS_INCLUDE = TABLE.optional(
+            "acls.include", List.of(), AclRule::list, "ACLs to sync; required if `acls.sync.enabled` is true");
     static final Setting<List<AclRule>> ACLS_EXCLUDE =
-            TABLE.optional("acls.exclude", List.of(), AclRule::list, "what is left out of it");
+            TABLE.optional("acls.exclude", List.of(), AclRule::list, "ACLs to exclude from `acls.include`");
     static final Setting<Long> ACLS_INTERVAL =
-            TABLE.number("acls.sync.interval.ms", 60_000, 100, DAY_MS, "interval of the ACL sync");
+            TABLE.number("acls.sync.interval.ms", 60_000, 100, DAY_MS, "Interval between ACL syncs");
 
     static final Setting<Long> VERIFY_INTERVAL = TABLE.text(
             "verify.interval",
             "never",
             VerifySettings::interval,
-            "how old the last comparison of a partition with the source may be until"
-                    + " [the next one](verify.md) begins by itself, such as `7d`");
+            "Maximum age of a partition's last [verification](verify.md) before the next one starts"
+                    + " automatically, such as `7d`");
     static final Setting<Long> VERIFY_BYTES_PER_SECOND = TABLE.number(
             "verify.bytes.per.second",
             VerifySettings.NEVER.bytesPerSecond(),
             1_000,
             1L << 40,
-            "what each daemon reads from the source for it at most");
+            "Maximum throughput at which each daemon reads from the source for verification");
 
     private MirrorSetting() {}
 }

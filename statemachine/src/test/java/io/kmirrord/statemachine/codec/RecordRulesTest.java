@@ -106,15 +106,15 @@ final class RecordRulesTest {
     @Test
     void aKeyThatIsWrittenOtherwiseIsRefused() {
         String spaced = mirrorKey("\"west\"").replace(",\"revision\"", ", \"revision\"");
-        assertThat(refusal(spaced, MIRROR)).contains("not written as kmirrord writes it");
+        assertThat(refusal(spaced, MIRROR)).contains("not in kmirrord's canonical form");
         assertThat(refusal(mirrorKey("\"west\"").replace("}", ",\"more\":1}"), MIRROR))
-                .contains("not written as kmirrord writes it");
+                .contains("not in kmirrord's canonical form");
     }
 
     @Test
     void aNumberThatOnlyGrowsLeavesRoomForTheNext() {
         assertThat(decode(beat(Long.MAX_VALUE))).isInstanceOf(Unreadable.class);
-        assertThat(decode(beat(NOW + DAY + 1)).toString()).contains("compare the clock of the host");
+        assertThat(decode(beat(NOW + DAY + 1)).toString()).contains("check the clock of the host");
         assertThat(decode(beat(NOW + DAY))).isInstanceOf(Known.class);
         for (long generation : List.of(0L, NOW + 2 * DAY, Long.MAX_VALUE)) {
             assertThat(decode(new StateRecord(

@@ -82,7 +82,7 @@ final class CutDecisionTest {
         assertThat(CutDecision.overLimit(log, new PlannedCut(59, false, 3, -1), 1, limits, NONE))
                 .isEqualTo(new Failure(
                         FailureCode.CUT_OVER_LIMIT,
-                        "the cut at 59 removes 21 records, 1 bytes; limits: 20 records, 1000 bytes"));
+                        "truncating to offset 59 removes 21 records, 1 bytes; limits: 20 records, 1000 bytes"));
         assertThat(CutDecision.overLimit(log, cut, 1_001, limits, new Consent(false, true, false)))
                 .isNull();
     }

@@ -170,7 +170,7 @@ public final class HeartbeatWriter {
         queue.then(writer.write(List.of(record)), (done, problem) -> {
             writing = false;
             if (problem != null) {
-                LOG.warn("heartbeat {} was not written: {}", written, problem.getMessage());
+                LOG.warn("failed to write heartbeat {}: {}", written, problem.getMessage());
             }
         });
     }

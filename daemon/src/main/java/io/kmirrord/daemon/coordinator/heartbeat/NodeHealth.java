@@ -30,9 +30,9 @@ public record NodeHealth(Kind kind, long silentMs) {
             case NOT_LINKED -> "its storage bridge is not linked";
             case SILENT ->
                 silentMs < 0
-                        ? "no daemon beside it was ever seen"
-                        : "its daemon has been silent for " + silentMs / 1000 + " s";
-            case UNKNOWN -> "its daemon was not heard of yet";
+                        ? "no daemon has ever reported for it"
+                        : "its daemon has sent no heartbeat for " + silentMs / 1000 + " s";
+            case UNKNOWN -> "no heartbeat has been received from its daemon yet";
         };
     }
 }

@@ -51,7 +51,7 @@ public record MirrorCalls(CoordinatorParts parts, MirrorState state, SourceCalls
         try {
             state.write(List.of(new StateRecord(new RecordKey.RequestOutcome(mirror(), key.requestId()), own)));
         } catch (NoAnswerException e) {
-            LOG.error("mirror {}: the outcome of {} is missing: {}", mirror(), key, e.getMessage());
+            LOG.error("mirror {}: failed to write the outcome of {}: {}", mirror(), key, e.getMessage());
         }
     }
 

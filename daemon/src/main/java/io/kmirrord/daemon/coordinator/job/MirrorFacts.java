@@ -130,7 +130,7 @@ public record MirrorFacts(
             view.topics(other).forEach((topic, desired) -> {
                 String state = desired.topicId() == null ? null : open.get(desired.topicId());
                 if (desired.state() != Desired.STOPPED) {
-                    taken.put(topic, "mirror '" + other + "' has it, desired state " + desired.state());
+                    taken.put(topic, "it belongs to mirror '" + other + "', desired state " + desired.state());
                 } else if (state != null) {
                     taken.put(topic, "mirror '" + other + "' has not stopped it yet: " + state);
                 }

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -25,10 +26,11 @@ public sealed interface NodeCheck {
 
     static NodeCheck of(DestinationAccess.Nodes nodes, IntFunction<NodeHealth> health) {
         if (nodes.all().contains(RESERVED)) {
-            return new Missing(new Refusal(
-                    Refusal.Code.RESERVED_NODE_ID,
-                    "a node is registered with id " + RESERVED
-                            + ", under which fences are kept; give it another id and unregister this one"));
+            return new Missing(
+                    new Refusal(
+                            Refusal.Code.RESERVED_NODE_ID,
+                            "a node is registered with id " + RESERVED
+                                    + ", which is reserved for storing fences; give the node another id and unregister this one"));
         }
         List<String> missing = new ArrayList<>();
         boolean unknown = false;
@@ -45,12 +47,13 @@ public sealed interface NodeCheck {
         }
         return unknown
                 ? new NotYet()
-                : new Missing(new Refusal(
-                        Refusal.Code.NODES_WITHOUT_BRIDGE,
-                        missing.size() + " of " + nodes.all().size()
-                                + " registered nodes are not guarded by a linked storage bridge: "
-                                + String.join(", ", missing)
-                                + ". Every broker needs the storage bridge and a daemon, every other controller the storage"
-                                + " bridge; install or start them, or unregister a node that is gone"));
+                : new Missing(
+                        new Refusal(
+                                Refusal.Code.NODES_WITHOUT_BRIDGE,
+                                missing.size() + " of " + Plural.of(nodes.all().size(), "registered node") + " "
+                                        + (missing.size() == 1 ? "is" : "are")
+                                        + " not protected by a linked storage bridge: " + String.join(", ", missing)
+                                        + ". Every broker needs the storage bridge and a daemon, and every dedicated controller needs"
+                                        + " the storage bridge; install or start them, or unregister a node that was permanently removed"));
     }
 }

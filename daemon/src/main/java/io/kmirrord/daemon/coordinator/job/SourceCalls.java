@@ -84,7 +84,7 @@ public final class SourceCalls {
     }
 
     public String clusterId(SourceAdmin admin) {
-        return ask("the source does not answer", admin::clusterId);
+        return ask("the source is not responding", admin::clusterId);
     }
 
     /** Returns its admin side, whichever cluster that is. */
@@ -108,8 +108,8 @@ public final class SourceCalls {
                 .orElse(answered);
         if (!known.equals(answered)) {
             admin.forget();
-            throw new NoAnswerException("cluster " + answered + " answered as the source of mirror '" + state.mirror()
-                    + "'; accepted: " + known + ". Correct " + SourceSettings.WHERE);
+            throw new NoAnswerException("the source of mirror '" + state.mirror() + "' reports cluster id " + answered
+                    + "; expected: " + known + ". Correct " + SourceSettings.WHERE);
         }
         return admin;
     }

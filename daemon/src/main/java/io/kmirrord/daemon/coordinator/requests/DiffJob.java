@@ -53,7 +53,7 @@ public record DiffJob(
         long now = calls.nowMs();
         long leftMs = request.expiresMs() - now - MARGIN.toMillis();
         if (leftMs <= 0) {
-            LOG.warn("mirror {}: {} has expired and is not answered", calls.mirror(), key);
+            LOG.warn("mirror {}: ignoring {}, which has expired", calls.mirror(), key);
             return;
         }
         Duration limit = Duration.ofMillis(Math.min(AT_MOST.toMillis(), Math.max(1, leftMs / IN_A_ROW)));
@@ -63,7 +63,7 @@ public record DiffJob(
         calls.answer(
                 key,
                 facts == null
-                        ? DiffOutcome.refused("NO_MIRROR", "mirror '" + calls.mirror() + "' does not exist any more")
+                        ? DiffOutcome.refused("NO_MIRROR", "mirror '" + calls.mirror() + "' no longer exists")
                         : compare(facts, limit));
     }
 
@@ -77,7 +77,7 @@ public record DiffJob(
         if (known != null && !known.equals(topics.clusterId())) {
             return DiffOutcome.refused(
                     "OTHER_CLUSTER",
-                    "the source answers as cluster " + topics.clusterId() + ", not " + known + "; correct "
+                    "the source reports cluster id " + topics.clusterId() + "; expected: " + known + ". Correct "
                             + SourceSettings.WHERE);
         }
         StartScope scope;
@@ -94,7 +94,7 @@ public record DiffJob(
         if (!unmatched.isEmpty()) {
             return DiffOutcome.refused(
                     "NO_TOPIC",
-                    "nothing of the mirror matches " + String.join(", ", unmatched) + "; its topics are: "
+                    "no topic of the mirror matches " + String.join(", ", unmatched) + "; its topics are: "
                             + NameList.of(names));
         }
         names.removeIf(name -> !patterns.isEmpty() && !patterns.matches(name));
@@ -128,8 +128,8 @@ public record DiffJob(
                             () -> unread.add(new Unread(
                                     name,
                                     Side.DESTINATION,
-                                    "the daemon's release does not know this subject",
-                                    "upgrade the daemons, or leave it out with --only")));
+                                    "the daemon's release does not support this subject",
+                                    "upgrade the daemons, or omit the subject with --only")));
         }
         List<Difference> differences = new ArrayList<>();
         for (Part part : reads.compare(subjects)) {

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.requests;
 import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.diff.DiffAnswer;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import java.time.Duration;
 import java.util.Map;
@@ -20,7 +21,8 @@ final class DiffOutcome {
                 found.differences().stream().filter(one -> !one.intended()).count();
         return new Outcome(
                 true,
-                unintended + " differences, " + found.unread().size() + " parts could not be read",
+                Plural.of(unintended, "difference") + ", "
+                        + Plural.of(found.unread().size(), "part") + " could not be read",
                 -1,
                 0,
                 details);
@@ -33,7 +35,7 @@ final class DiffOutcome {
      */
     static Outcome noSource(@Nullable Throwable problem, Duration waited) {
         if (problem instanceof TimeoutException) {
-            return refused("UNREACHABLE", "no answer within " + waited.toMillis() + " ms");
+            return refused("UNREACHABLE", "no response within " + waited.toMillis() + " ms");
         }
         Failure failure = PartitionFailures.of(problem == null ? new IllegalStateException("no answer") : problem);
         String code = switch (failure.code()) {

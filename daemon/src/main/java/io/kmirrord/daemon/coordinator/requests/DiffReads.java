@@ -99,8 +99,8 @@ record DiffReads(
         return Part.unread(List.of(new Unread(
                 subject,
                 Side.DESTINATION,
-                "the settings of the mirror cannot be used" + why,
-                "mirrorctl config " + facts.mirror().mirror() + " shows them; correct them with --set")));
+                "the mirror's settings are invalid" + why,
+                "run mirrorctl config " + facts.mirror().mirror() + " to show them, and correct them with --set")));
     }
 
     private <T> Reading<T> there(Function<SourceAdmin, T> question) {

@@ -105,7 +105,7 @@ public final class Promotion {
     /** Returns the partitions of the topics, once all are mirrored. */
     private Set<TopicPartition> partitions(PromotionFacts facts) {
         Map<String, DestinationAccess.Topic> there = await(
-                "cannot list the topics of the destination",
+                "cannot list the destination's topics",
                 () -> calls.parts().destination().topics(facts.topics()));
         Set<TopicPartition> partitions = new HashSet<>();
         there.values()
@@ -132,7 +132,7 @@ public final class Promotion {
                 .filter(partition -> !partitions.contains(partition))
                 .toList();
         if (!missing.isEmpty()) {
-            throw new NoAnswerException("the source has partitions that are not here yet: " + missing);
+            throw new NoAnswerException("some source partitions do not exist on the destination yet: " + missing);
         }
     }
 
@@ -163,7 +163,7 @@ public final class Promotion {
         boolean quiet = !ends.isEmpty() && ends.equals(now);
         ends = now;
         if (!silent.isEmpty()) {
-            throw new NoAnswerException("no leader answers for " + silent);
+            throw new NoAnswerException("no leader responded for " + silent);
         }
         return behind.isEmpty() && quiet
                 ? Optional.empty()

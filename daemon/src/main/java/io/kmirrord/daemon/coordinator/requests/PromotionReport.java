@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecordValue.Skipped;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class PromotionReport {
      * @param writers who wrote lately, by partition that grew
      */
     record Waiting(String text, String behind, String writers) {
-        static final Waiting NOTHING_KNOWN = on("the source was not checked yet");
+        static final Waiting NOTHING_KNOWN = on("the source has not been checked yet");
 
         static Waiting on(String text) {
             return new Waiting(text, "", "");
@@ -53,8 +54,8 @@ final class PromotionReport {
                             + String.join(", ", producers.getOrDefault(partition, List.of("no known producer")))
                             + ")"));
             String text = late.isEmpty()
-                    ? "the source is still written to, in " + moved.size() + " partitions"
-                    : behind.size() + " partitions are behind the source";
+                    ? "producers are still writing to " + Plural.of(moved.size(), "partition") + " on the source"
+                    : Plural.of(behind.size(), "partition is", "partitions are") + " behind the source";
             return new Waiting(text, shown(late), shown(List.copyOf(writers.values())));
         }
     }
@@ -67,7 +68,8 @@ final class PromotionReport {
     static Outcome done(int partitions, List<Skipped> skipped) {
         return outcome(
                 true,
-                partitions + " partitions have all that the source has, and group offsets are synced",
+                Plural.of(partitions, "partition has", "partitions have")
+                        + " caught up with the source, and group offsets are synced",
                 Map.of(
                         "skipped",
                         shown(skipped.stream()
@@ -76,18 +78,19 @@ final class PromotionReport {
     }
 
     static Outcome late(Waiting waiting, String mirror) {
-        String writers = waiting.writers().isEmpty() ? "" : ". Still written to at the source: " + waiting.writers();
+        String writers =
+                waiting.writers().isEmpty() ? "" : ". Still receiving writes on the source: " + waiting.writers();
         String behind = waiting.behind().isEmpty() ? "" : " (" + waiting.behind() + ")";
         return outcome(
                 false,
-                "not in time: " + waiting.text() + behind + writers
-                        + ". Everything goes on being mirrored; stop the producers and promote again, or, to stop with"
-                        + " what is here, use failover " + mirror,
+                "timed out: " + waiting.text() + behind + writers
+                        + ". Mirroring continues; stop the producers and retry the promotion, or, to stop without the"
+                        + " unreplicated records, run mirrorctl failover " + mirror,
                 Map.of("code", "LAG", "behind", waiting.behind(), "writers", waiting.writers()));
     }
 
     static Outcome noMirror(String mirror) {
-        return outcome(false, "mirror '" + mirror + "' does not exist any more", Map.of("code", "NO_MIRROR"));
+        return outcome(false, "mirror '" + mirror + "' no longer exists", Map.of("code", "NO_MIRROR"));
     }
 
     /** Returns the outcome if waiting cannot help, or empty if it may. */
@@ -96,14 +99,16 @@ final class PromotionReport {
             Set<String> texts = new TreeSet<>();
             facts.otherwise()
                     .forEach((topic, desired) -> texts.add(topic
-                            + (desired.isEmpty() ? " is not the mirror's" : " has the desired state " + desired)));
+                            + (desired.isEmpty()
+                                    ? " is not part of the mirror"
+                                    : " has the desired state " + desired)));
             return Optional.of(outcome(
                     false,
-                    "only topics that are mirrored can be promoted: " + String.join(", ", texts),
+                    "only topics that are being mirrored can be promoted: " + String.join(", ", texts),
                     Map.of("code", "NOT_MIRRORED")));
         }
         if (facts.topics().isEmpty()) {
-            return Optional.of(outcome(false, "no topic is mirrored", Map.of("code", "NOT_MIRRORED")));
+            return Optional.of(outcome(false, "no topic is being mirrored", Map.of("code", "NOT_MIRRORED")));
         }
         Map<TopicPartition, StateName> unfit = new TreeMap<>(PartitionMaps.BY_NAME);
         facts.states().forEach((partition, state) -> {
@@ -115,11 +120,11 @@ final class PromotionReport {
                 ? Optional.empty()
                 : Optional.of(outcome(
                         false,
-                        "partitions that nothing is copied to have no end to wait for: "
+                        "partitions that are not replicating cannot catch up: "
                                 + shown(unfit.entrySet().stream()
                                         .map(one -> one.getKey() + " is " + one.getValue())
                                         .toList())
-                                + ". Recover or resume them first, or leave them out with --topics",
+                                + ". Run mirrorctl recover or mirrorctl resume first, or omit their topics with --topics",
                         Map.of("code", "NOT_MIRRORING")));
     }
 

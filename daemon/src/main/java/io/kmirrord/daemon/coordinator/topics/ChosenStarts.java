@@ -72,8 +72,8 @@ final class ChosenStarts {
             throw new RefusedException(
                     Refusal.Code.COPIED_WHOLE,
                     NameList.of(compacted)
-                            + ": compacted topics are copied whole, as an old record may be the only one of"
-                            + " its key; start them without --from, and give --exclude for them here");
+                            + ": compacted topics must be replicated in full, because an old record may be the only one for"
+                            + " its key; omit them from this command with --exclude, and start them without --from");
         }
     }
 
@@ -81,7 +81,8 @@ final class ChosenStarts {
         answer.failed().forEach((partition, why) -> {
             throw new RefusedException(
                     Refusal.Code.SOURCE_UNREACHABLE,
-                    "the source does not say where to begin in " + partition + ": " + why + "; start again then");
+                    "cannot determine the start offset of " + partition + " on the source: " + why
+                            + "; retry when the source can serve the partition");
         });
         return answer;
     }

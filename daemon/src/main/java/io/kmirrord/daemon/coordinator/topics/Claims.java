@@ -85,7 +85,7 @@ public final class Claims {
     private static Refusal alsoClaimed(String topic, String why) {
         return new Refusal(
                 Refusal.Code.ALSO_CLAIMED,
-                "topic '" + topic + "' was claimed by two mirrors at the same moment, and is not taken here for now: "
+                "topic '" + topic + "' was claimed by two mirrors concurrently, and this mirror skips it for now: "
                         + why);
     }
 

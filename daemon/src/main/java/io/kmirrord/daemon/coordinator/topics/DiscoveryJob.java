@@ -129,14 +129,14 @@ public final class DiscoveryJob {
             source = SourceTopics.of(calls.source().allTopics());
         } catch (NoAnswerException e) {
             throw new RefusedException(
-                    Refusal.Code.SOURCE_UNREACHABLE, "cannot list the topics of the source: " + e.getMessage());
+                    Refusal.Code.SOURCE_UNREACHABLE, "cannot list the source's topics: " + e.getMessage());
         }
         String known = facts.definition().sourceClusterId();
         if (known != null && !known.equals(source.clusterId())) {
             throw new RefusedException(
                     Refusal.Code.SOURCE_OTHER_CLUSTER,
-                    "the source answers as cluster " + source.clusterId() + ", not " + known
-                            + "; nothing is taken from it");
+                    "the source reports cluster id " + source.clusterId() + "; expected: " + known
+                            + ". No topics are added from that cluster");
         }
         return source;
     }
@@ -146,8 +146,7 @@ public final class DiscoveryJob {
             return await(() -> calls.parts().destination().describe(names));
         } catch (NoAnswerException e) {
             throw new RefusedException(
-                    Refusal.Code.DESTINATION_UNREADABLE,
-                    "topics of the destination cannot be described: " + e.getMessage());
+                    Refusal.Code.DESTINATION_UNREADABLE, "cannot describe the destination's topics: " + e.getMessage());
         }
     }
 }

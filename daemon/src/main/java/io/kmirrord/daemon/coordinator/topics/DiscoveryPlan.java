@@ -146,8 +146,8 @@ record DiscoveryPlan(
         return new Refusal(
                 Refusal.Code.NO_TOPIC,
                 "topic '" + topic
-                        + "' is not in the source's list: it was deleted there, or the mirror's principal may not"
-                        + " DESCRIBE it; grant that, or stop the topic");
+                        + "' is not listed by the source: it was deleted, or the mirror's principal lacks DESCRIBE on"
+                        + " it; grant that permission, or stop the topic");
     }
 
     /** It is never created again (hazards.md#manual-changes). */
@@ -155,16 +155,17 @@ record DiscoveryPlan(
         return new Refusal(
                 Refusal.Code.DELETED_AT_DESTINATION,
                 "topic '" + topic
-                        + "' was deleted at the destination and is not created again; stop it, and start it after that to copy it"
-                        + " anew");
+                        + "' was deleted on the destination and is not recreated automatically; stop it, then start it"
+                        + " to replicate it from scratch");
     }
 
     private static Refusal anotherTopic(String topic) {
         return new Refusal(
                 Refusal.Code.EXISTS_AT_DESTINATION,
                 "topic '" + topic
-                        + "' was deleted at the destination, and another topic has its name; stop it here; to copy it anew,"
-                        + " delete that one too, and start it then");
+                        + "' was deleted on the destination, and another topic now has its name; stop it in this mirror."
+                        + " To replicate it from scratch, delete the other topic if its records are not needed, then"
+                        + " start it");
     }
 
     /** Mirroring over local data is for an operator to ask for. */
@@ -172,7 +173,6 @@ record DiscoveryPlan(
         return new Refusal(
                 Refusal.Code.EXISTS_AT_DESTINATION,
                 "topic '" + topic
-                        + "' exists at the destination and was never part of the mirror; start it by name, or "
-                        + "exclude it");
+                        + "' exists on the destination and was never part of the mirror; start it by name, or exclude it");
     }
 }

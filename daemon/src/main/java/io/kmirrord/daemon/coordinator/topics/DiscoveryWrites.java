@@ -48,7 +48,7 @@ record DiscoveryWrites(
         }
         String missing = missingNodes();
         if (missing != null) {
-            notes.whole(new Refusal(Refusal.Code.NODES_UNKNOWN, "new topics and partitions wait: " + missing));
+            notes.whole(new Refusal(Refusal.Code.NODES_UNKNOWN, "new topics and partitions are postponed: " + missing));
             return new DiscoveryJob.Found(List.of(), List.of(), stopped, List.of());
         }
         List<String> grown = grow();
@@ -67,7 +67,7 @@ record DiscoveryWrites(
         }
         List<String> stopped = plan.stop().stream().map(DesiredTopic::topic).toList();
         stopped.forEach(topic -> LOG.warn(
-                "mirror {}: {} was deleted at the source and is stopped, as on.source.delete=stop says",
+                "mirror {}: stopping {}, which was deleted on the source (on.source.delete=stop)",
                 calls.mirror(),
                 topic));
         return stopped;
@@ -75,7 +75,7 @@ record DiscoveryWrites(
 
     /** Returns which nodes are not guarded; null if all are. */
     private @Nullable String missingNodes() {
-        String notYet = "not all of its nodes were heard of yet";
+        String notYet = "not all nodes have sent a heartbeat yet";
         try {
             NodeCheck check = calls.check(calls.nodes());
             if (check instanceof NodeCheck.Missing missing) {
@@ -105,7 +105,7 @@ record DiscoveryWrites(
                         topic,
                         new Refusal(
                                 Refusal.Code.PARTITIONS_NOT_ADDED,
-                                "partitions up to " + partitions + " cannot be added: "
+                                "cannot increase the partition count to " + partitions + ": "
                                         + DaemonsPrincipal.refusal(e.reason(), "ALTER on topic " + topic)));
             }
         });

@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.Plural;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -57,7 +58,7 @@ record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails) {
                     ? ""
                     : ", about " + Math.round((double) log.bytes() * records() / (end - log.start())) + " bytes";
             String newest = log.newestAt() < from ? "" : ", newest " + Instant.ofEpochMilli(log.newestMs());
-            return records() + " records" + bytes + newest;
+            return Plural.of(records(), "record") + bytes + newest;
         }
     }
 
@@ -117,7 +118,8 @@ record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails) {
         Map<String, String> details = new LinkedHashMap<>();
         tails.stream().limit(MOST_SHOWN).forEach(tail -> details.put("would cut " + tail.partition(), tail.text()));
         if (tails.size() > MOST_SHOWN) {
-            details.put("would cut more", tails.size() - MOST_SHOWN + " partitions, with fewer records each");
+            details.put(
+                    "would cut more", Plural.of(tails.size() - MOST_SHOWN, "partition") + ", with fewer records each");
         }
         return details;
     }
@@ -129,8 +131,10 @@ record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails) {
     }
 
     String text() {
-        return tails.stream().mapToLong(Tail::records).sum() + " records in " + tails.size()
-                + " partitions were written here, and the source does not have them: a start cuts them, and saves them"
-                + " first. To agree to that give --confirm-loss " + written();
+        return Plural.of(tails.stream().mapToLong(Tail::records).sum(), "record") + " in "
+                + Plural.of(tails.size(), "partition")
+                + " written on the destination and missing on the source would be salvaged and then truncated by"
+                + " this start. Only if the destination's writes are not needed, confirm with --confirm-loss "
+                + written();
     }
 }

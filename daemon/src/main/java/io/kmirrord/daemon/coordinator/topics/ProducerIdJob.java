@@ -9,6 +9,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.decision.ProducerIdRange;
+import io.kmirrord.statemachine.settings.Plural;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -74,9 +75,9 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
         } catch (NoAnswerException e) {
             throw new RefusedException(
                     Refusal.Code.PRODUCER_IDS_NOT_RESERVED,
-                    "producer ids cannot be reserved: "
+                    "cannot reserve producer ids: "
                             + (e.reason() instanceof TimeoutException
-                                    ? "no active controller answered within " + within.toMillis() + " ms"
+                                    ? "no active controller responded within " + within.toMillis() + " ms"
                                     : e.getMessage()));
         }
     }
@@ -91,16 +92,15 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
         if (report.undrained().values().stream().anyMatch(why -> why.unauthorized())) {
             throw new RefusedException(
                     Refusal.Code.PRODUCER_IDS_UNAUTHORIZED,
-                    "the daemons' principal may not draw producer ids: " + report.text()
-                            + ". Grant it IdempotentWrite on the cluster, with kafka-acls --add --allow-principal"
-                            + " User:NAME --operation IdempotentWrite --cluster, then start again");
+                    "the daemons' principal is not authorized to request producer ids: " + report.text()
+                            + ". Grant it IdempotentWrite on the cluster with kafka-acls --add --allow-principal User:NAME"
+                            + " --operation IdempotentWrite --cluster, then retry the start");
         }
         if (!report.undrained().isEmpty()) {
-            throw notDrained(
-                    report.undrained().size() + " of " + report.brokers().size()
-                            + " registered brokers may still give producer ids below " + least
-                            + ", which mirrored batches may carry too: " + report.text()
-                            + ". Bring them back, or unregister a broker that is gone, then start again");
+            throw notDrained(report.undrained().size() + " of "
+                    + Plural.of(report.brokers().size(), "registered broker") + " may still assign producer ids below "
+                    + least + ", which can collide with those in mirrored batches: " + report.text()
+                    + ". Restore these brokers, or unregister any that were permanently removed, then retry the start");
         }
     }
 

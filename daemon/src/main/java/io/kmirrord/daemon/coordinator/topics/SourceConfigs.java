@@ -49,7 +49,7 @@ record SourceConfigs(Map<String, Map<String, String>> configs, Map<String, Strin
                 own.keySet().removeIf(key -> here != null && !here.knows(key));
                 configs.put(name, own);
             } else {
-                failed.put(name, "its configs cannot be read at the source: " + why(answer, problem));
+                failed.put(name, "its configs cannot be read on the source: " + why(answer, problem));
             }
         }
         return new SourceConfigs(configs, failed);
@@ -82,6 +82,6 @@ record SourceConfigs(Map<String, Map<String, String>> configs, Map<String, Strin
     private static String why(@Nullable ConfigAnswer answer, String problem) {
         return answer == null || answer.refusal() == null
                 ? problem
-                : answer.refusal().text() + "; grant DESCRIBE_CONFIGS on the topic to the mirror's principal there";
+                : answer.refusal().text() + "; grant DESCRIBE_CONFIGS on the source topic to the mirror's principal";
     }
 }

@@ -103,7 +103,7 @@ public final class StartJob {
         } catch (NotYetException e) {
             return CHECK_AGAIN;
         } catch (RefusedException e) {
-            LOG.warn("mirror {}: start refused: {}", calls.mirror(), e.getMessage());
+            LOG.warn("mirror {}: start rejected: {}", calls.mirror(), e.getMessage());
             Map<String, String> details = new HashMap<>(e.details());
             details.put("code", e.refusal().code().name());
             outcome = outcome(false, e.refusal().text(), details);
@@ -124,7 +124,7 @@ public final class StartJob {
         Set<String> names = new TreeSet<>();
         start.scope().topics(source).forEach(topic -> names.add(topic.name()));
         DestinationAccess.Described there = await(
-                "topics of the destination cannot be described",
+                "cannot describe the destination's topics",
                 () -> calls.parts().destination().describe(names));
         StartPlan.Decision decision =
                 StartPlan.of(facts, request, start.scope(), source, there.topics(), unfit(there, request));
@@ -159,7 +159,7 @@ public final class StartJob {
                 throw new RefusedException(
                         Refusal.Code.NO_PATTERN,
                         "mirror '" + calls.mirror()
-                                + "' has no topics yet; name some, or a pattern such as 'orders-.*'");
+                                + "' has no topics yet; specify topic names or a pattern such as 'orders-.*'");
             }
             return new Start(key, request, facts, settings, scope);
         } catch (SettingsException e) {
@@ -182,7 +182,7 @@ public final class StartJob {
             if (e.reason() instanceof AuthorizationException) {
                 throw new RefusedException(
                         Refusal.Code.DESTINATION_UNAUTHORIZED,
-                        "nodes of the destination cannot be listed: "
+                        "cannot list the destination's nodes: "
                                 + DaemonsPrincipal.refusal(e.reason(), "DESCRIBE on the cluster"));
             }
             throw e;
@@ -195,8 +195,7 @@ public final class StartJob {
             throw expiresWithin(CHECK_AGAIN, request)
                     ? new RefusedException(
                             Refusal.Code.NODES_UNKNOWN,
-                            "not every daemon was heard of since this one began to listen; start again in some"
-                                    + " seconds")
+                            "the coordinator has not received a heartbeat from every daemon yet; retry in a few seconds")
                     : new NotYetException();
         }
         return nodes;
@@ -207,20 +206,20 @@ public final class StartJob {
             return SourceTopics.of(calls.source().allTopics());
         } catch (NoAnswerException e) {
             if (start.begun() && !expiresWithin(CHECK_AGAIN, start.request())) {
-                LOG.warn("mirror {}: cannot list the topics of its source: {}", calls.mirror(), e.getMessage());
+                LOG.warn("mirror {}: cannot list the source's topics: {}", calls.mirror(), e.getMessage());
                 throw new NotYetException();
             }
             throw new RefusedException(
                     Refusal.Code.SOURCE_UNREACHABLE,
-                    "the source of mirror '" + calls.mirror() + "' does not list its topics: " + e.getMessage()
-                            + "; check " + SourceSettings.WHERE + ", the network and the login in the profile");
+                    "cannot list the source topics of mirror '" + calls.mirror() + "': " + e.getMessage() + "; check "
+                            + SourceSettings.WHERE + ", the network and the credentials in the source profile");
         }
     }
 
     /** Returns which topics that exist here already cannot be started, as by configs that a mirror topic cannot have. */
     private Map<String, Refusal> unfit(DestinationAccess.Described there, RecordValue.StartRequest request) {
         Map<String, ConfigAnswer> configs = await(
-                "configs of the destination cannot be read",
+                "cannot read the destination's configs",
                 () -> calls.parts().configs().read(there.topics().keySet()));
         Map<String, Refusal> unfit = new HashMap<>(TopicCheck.unreadable(there));
         configs.forEach((topic, answer) -> {
@@ -240,7 +239,9 @@ public final class StartJob {
         return outcome(
                 true,
                 "would start " + (topics.isEmpty() ? "no topic yet" : topics)
-                        + (loss == null ? "; nothing that was written here is cut" : "; " + loss.text()),
+                        + (loss == null
+                                ? "; no records written on the destination would be truncated"
+                                : "; " + loss.text()),
                 local.details());
     }
 
@@ -296,8 +297,7 @@ public final class StartJob {
         return calls.facts()
                 .filter(newest -> start.begun() || newest.starts().containsKey(start.key()))
                 .orElseThrow(() -> new RefusedException(
-                        Refusal.Code.WITHDRAWN,
-                        "the request was withdrawn by a stop, or its time is over; nothing was started"));
+                        Refusal.Code.WITHDRAWN, "the request expired or was cancelled by a stop; nothing was started"));
     }
 
     /** A copy that goes on began where it was let begin. */

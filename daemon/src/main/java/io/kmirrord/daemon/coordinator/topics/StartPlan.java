@@ -8,6 +8,7 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.RecordValue.StartRequest;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -62,9 +63,9 @@ record StartPlan(
         if (known != null && !known.equals(source.clusterId())) {
             return refuse(
                     Refusal.Code.SOURCE_OTHER_CLUSTER,
-                    "the source answers as cluster " + source.clusterId() + ", mirror '" + facts.mirror()
-                            + "' was made for " + known
-                            + "; correct " + SourceSettings.WHERE + "; or create another mirror");
+                    "the source reports cluster id " + source.clusterId() + ", but mirror '" + facts.mirror()
+                            + "' was created for " + known + "; correct " + SourceSettings.WHERE
+                            + ", or create another mirror");
         }
         List<SourceTopic> start = new ArrayList<>();
         List<SourceTopic> begun = new ArrayList<>();
@@ -122,17 +123,17 @@ record StartPlan(
     private static Refusal secondStart(String topic, DesiredTopic own) {
         return new Refusal(
                 Refusal.Code.SECOND_START,
-                "topic '" + topic + "' was started before, in generation "
+                "topic '" + topic + "' was already started in generation "
                         + own.desired().generation() + ", and its desired state is "
                         + own.desired().state()
-                        + "; to begin anew, stop it first; if it is paused, resume it");
+                        + "; to start a new generation, stop it first; if it is paused, resume it");
     }
 
     private static Refusal overtaken(String topic, DesiredTopic own, StartRequest request) {
         return new Refusal(
                 Refusal.Code.GENERATION_OVERTAKEN,
-                "topic '" + topic + "' is in generation " + own.desired().generation() + " by now, the request in "
-                        + request.generation() + "; start it again");
+                "topic '" + topic + "' is now in generation " + own.desired().generation()
+                        + ", but the request is for generation " + request.generation() + "; retry the start");
     }
 
     /** Returns the refusal of the whole request, or null. Topics that an operator names start together or not at all. */
@@ -148,15 +149,15 @@ record StartPlan(
         if (!skipped.isEmpty()) {
             return new Refusal(
                     Refusal.Code.SECOND_START,
-                    skipped.size() + " topics match and were all started before: " + NameList.of(skipped)
-                            + "; to begin one anew, stop it first");
+                    Plural.of(skipped.size(), "matching topic was", "matching topics were") + " already started: "
+                            + NameList.of(skipped) + "; to start a new generation of a topic, stop it first");
         }
         return refused.isEmpty()
                 ? new Refusal(
                         Refusal.Code.NO_TOPIC,
-                        "no topic at the source matches " + scope
-                                + ", and a mirror whose topics are all stopped waits for"
-                                + " none; start it once there is one")
+                        "no topic on the source matches " + scope
+                                + ", and a mirror whose topics are all stopped does not wait for new topics; retry when a"
+                                + " matching topic exists")
                 : new Refusal(refused.values().iterator().next().code(), texts(refused.values()));
     }
 

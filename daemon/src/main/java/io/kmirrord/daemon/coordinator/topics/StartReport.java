@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.topics;
 import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -57,16 +58,18 @@ final class StartReport {
         if (started.isEmpty() && refused.isEmpty()) {
             String now = skipped.isEmpty()
                     ? "no topic matches yet"
-                    : "all " + skipped.size() + " topics that match were started before";
-            return now + "; the patterns are kept, and topics that match start when they appear";
+                    : Plural.of(skipped.size(), "matching topic was", "matching topics were") + " already started";
+            return now + "; the patterns are saved, and matching topics start automatically when they appear";
         }
         StringBuilder text = new StringBuilder();
-        text.append(started.size()).append(" topics start in generation ").append(generation);
+        text.append(Plural.of(started.size(), "topic"))
+                .append(" starting in generation ")
+                .append(generation);
         if (!created.isEmpty()) {
-            text.append(", ").append(created.size()).append(" of them created");
+            text.append(", ").append(created.size()).append(" created");
         }
         if (!skipped.isEmpty()) {
-            text.append("; ").append(skipped.size()).append(" were started before");
+            text.append("; ").append(skipped.size()).append(" already started");
         }
         if (!refused.isEmpty()) {
             text.append("; ").append(refused.size()).append(" cannot be mirrored: ");

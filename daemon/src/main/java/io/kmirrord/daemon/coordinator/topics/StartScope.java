@@ -120,22 +120,21 @@ public final class StartScope {
                         new Refusal(
                                 Refusal.Code.INTERNAL_TOPIC,
                                 "topic '" + name
-                                        + "' is internal and never mirrored; accepted: names that do not begin "
-                                        + "with '__'"));
+                                        + "' is internal and cannot be mirrored; accepted: names that do not start with '__'"));
             } else if (excludes.matches(name)) {
                 missing.put(
                         name,
                         new Refusal(
                                 Refusal.Code.NO_TOPIC,
                                 "topic '" + name + "' is excluded by " + excludeTexts
-                                        + "; mirrorctl config --remove-exclude ends that"));
+                                        + "; remove the exclusion with mirrorctl config --remove-exclude"));
             } else if (!source.topics().containsKey(name) && !missing.containsKey(name)) {
                 missing.put(
                         name,
                         new Refusal(
                                 Refusal.Code.NO_TOPIC,
                                 "topic '" + name
-                                        + "' is not at the source, or the mirror's principal may not describe it"));
+                                        + "' does not exist on the source, or the mirror's principal lacks DESCRIBE on it"));
             }
         }
         return missing;

@@ -30,34 +30,35 @@ final class TopicCheck {
         if (elsewhere != null) {
             return new Refusal(
                     Refusal.Code.IN_ANOTHER_MIRROR,
-                    name + ": " + elsewhere + "; a topic has one mirror at a time, stop it there first");
+                    name + ": " + elsewhere
+                            + "; a topic belongs to one mirror at a time, so stop it in that mirror first");
         }
         if (there != null && !there.id().equals(topic.id())) {
             return new Refusal(
                     Refusal.Code.EXISTS_AT_DESTINATION,
-                    name + " exists at the destination with topic id " + TopicIds.toText(there.id())
-                            + ", which is not that of the source, " + TopicIds.toText(topic.id())
-                            + ": it is another topic. Delete or rename it at the destination, or exclude it");
+                    name + " exists on the destination with topic id " + TopicIds.toText(there.id())
+                            + ", but the source topic has id " + TopicIds.toText(topic.id())
+                            + ": they are different topics. Exclude the topic, or delete it on the destination if its"
+                            + " records are not needed");
         }
         if (there != null && there.partitions().size() > topic.partitions().size()) {
             return new Refusal(
                     Refusal.Code.MORE_PARTITIONS_AT_DESTINATION,
-                    name + " has " + there.partitions().size() + " partitions at the destination and "
+                    name + " has " + there.partitions().size() + " partitions on the destination and "
                             + topic.partitions().size()
-                            + " at the source; partitions cannot be removed: add them at the source, or recreate the"
-                            + " topic at the destination");
+                            + " on the source; partitions cannot be removed: add them on the source, or recreate the topic"
+                            + " on the destination if its records are not needed");
         }
         if (topic.highestEpoch() < 0) {
             return new Refusal(
                     Refusal.Code.NO_LEADER_EPOCH,
-                    name
-                            + ": the source reports no leader epoch of at least one partition; accepted: sources of"
-                            + " Kafka 2.1 and later whose partitions all had a leader once");
+                    name + ": the source reports no leader epoch for at least one partition; accepted: sources on Kafka"
+                            + " 2.1 or later whose partitions have all had a leader");
         }
         if (topic.highestEpoch() > EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY) {
             return new Refusal(
                     Refusal.Code.EPOCH_LIMIT,
-                    name + " is at leader epoch " + topic.highestEpoch() + " at the source; accepted: up to "
+                    name + " has leader epoch " + topic.highestEpoch() + " on the source; accepted: up to "
                             + (EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY));
         }
         return null;
@@ -68,8 +69,8 @@ final class TopicCheck {
         return new Refusal(
                 Refusal.Code.EXISTS_AT_DESTINATION,
                 "topic '" + topic
-                        + "' exists at the destination, and --from is for topics that do not; start it without"
-                        + " --from, which continues its copy, or delete it at the destination first");
+                        + "' exists on the destination, and --from applies only to new topics; start it without --from"
+                        + " to continue replication, or first delete it on the destination if its records are not needed");
     }
 
     /** Returns why topics cannot be checked here, by name: whether they exist is not known. */
@@ -80,7 +81,7 @@ final class TopicCheck {
                         topic,
                         new Refusal(
                                 Refusal.Code.DESTINATION_UNAUTHORIZED,
-                                "topic '" + topic + "' cannot be described at the destination: " + why
+                                "topic '" + topic + "' cannot be described on the destination: " + why
                                         + "; grant DESCRIBE on it to the daemons' principal, or exclude it")));
         return refused;
     }
@@ -95,15 +96,15 @@ final class TopicCheck {
             return new Refusal(
                     Refusal.Code.REMOTE_STORAGE_AT_DESTINATION,
                     "topic '" + topic
-                            + "' has remote.storage.enable=true at the destination; accepted: false, as the log of a mirror"
-                            + " topic is all of it. Set it to false there, or exclude the topic");
+                            + "' has remote.storage.enable=true on the destination; accepted: false, because a mirror topic"
+                            + " must be stored locally in full. Set it to false on the destination, or exclude the topic");
         }
         ConfigRefusal refusal = here.refusal();
         return refusal == null || refusal.kind() == ConfigRefusal.Kind.MISSING
                 ? null
                 : new Refusal(
                         Refusal.Code.DESTINATION_UNAUTHORIZED,
-                        "the configs of topic '" + topic + "' cannot be read at the destination: " + refusal.text()
+                        "the configs of topic '" + topic + "' cannot be read on the destination: " + refusal.text()
                                 + "; grant DESCRIBE_CONFIGS on it to the daemons' principal");
     }
 }

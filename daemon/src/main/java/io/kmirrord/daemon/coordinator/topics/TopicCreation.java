@@ -51,7 +51,7 @@ final class TopicCreation {
                         failed.put(request.name(), text(request, e.reason()));
                     } else {
                         LOG.warn(
-                                "{} is created without configs that are not valid here: {}",
+                                "creating {} without the configs that are invalid on the destination: {}",
                                 request.name(),
                                 e.getMessage());
                         again.add(with(accepted, request));
@@ -80,8 +80,8 @@ final class TopicCreation {
         }
         String text = refusal.code() + ", " + refusal.getMessage();
         return refusal.code() == ErrorCode.EXISTS
-                ? text + ". Nothing was touched: delete or rename the topic at the destination, or exclude '"
-                        + request.name() + "' from the mirror"
+                ? text + ". Nothing was changed: exclude '" + request.name()
+                        + "' from the mirror, or delete the topic on the destination if its records are not needed"
                 : text;
     }
 

@@ -82,10 +82,10 @@ public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Ma
 
     private String text(TopicPartition partition, long first, long start) {
         String topics = calls.mirror() + " --topics " + partition.topic();
-        return "begins at offset " + start + " here, though the source has records from " + first
-                + " on that retention here would keep: this cluster lost them. To copy the topic anew: mirrorctl stop "
-                + topics
-                + "; kafka-topics.sh --delete --topic " + partition.topic() + " at this cluster; mirrorctl start "
+        return "starts at offset " + start + " on the destination, but the source has records from offset " + first
+                + " that the destination's retention would keep: the destination lost them. To replicate the"
+                + " topic from scratch while the source is the active cluster: mirrorctl stop " + topics
+                + "; kafka-topics.sh --delete --topic " + partition.topic() + " on the destination; mirrorctl start "
                 + topics;
     }
 }

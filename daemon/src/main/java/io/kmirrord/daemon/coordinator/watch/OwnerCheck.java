@@ -30,7 +30,7 @@ final class OwnerCheck {
                             watched.topic(),
                             -1,
                             Unowned.Reason.NOT_CREATED,
-                            "the topic is not at the destination yet"));
+                            "the topic does not exist on the destination yet"));
                 }
                 continue;
             }
@@ -60,7 +60,7 @@ final class OwnerCheck {
                     watched,
                     partition,
                     Unowned.Reason.NO_LEADER,
-                    "it has no leader; its replicas are " + partition.replicas() + ", in sync " + partition.inSync());
+                    "it has no leader; replicas: " + partition.replicas() + ", in sync: " + partition.inSync());
         }
         NodeHealth state = health.apply(leader);
         if (state.kind() == NodeHealth.Kind.SILENT) {
@@ -68,14 +68,14 @@ final class OwnerCheck {
                     watched,
                     partition,
                     Unowned.Reason.DAEMON_SILENT,
-                    "node " + leader + " leads it and " + state.text());
+                    "its leader is node " + leader + ", and " + state.text());
         }
         if (state.kind() == NodeHealth.Kind.NOT_LINKED) {
             return found(
                     watched,
                     partition,
                     Unowned.Reason.BRIDGE_NOT_LINKED,
-                    "node " + leader + " leads it and " + state.text());
+                    "its leader is node " + leader + ", and " + state.text());
         }
         Long generation = facts.generations().get(id);
         if (generation == null || generation < watched.generation()) {
@@ -83,8 +83,8 @@ final class OwnerCheck {
                     watched,
                     partition,
                     Unowned.Reason.NOT_TAKEN_UP,
-                    "node " + leader + " leads it and its daemon has recorded no state of generation "
-                            + watched.generation() + "; read that daemon's log");
+                    "its leader is node " + leader + ", whose daemon has recorded no state for generation "
+                            + watched.generation() + "; check that daemon's log");
         }
         return null;
     }

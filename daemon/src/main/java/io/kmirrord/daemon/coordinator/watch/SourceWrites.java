@@ -120,8 +120,8 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
     }
 
     private String text(Set<Integer> partitions) {
-        return "was stopped here, and the source has records from after that, in partitions " + partitions
-                + ", which nothing copies. Move the clients that write there; if both clusters are meant to be written:"
-                + " mirrorctl delete " + calls.mirror();
+        return "was stopped on the destination, but the source has newer records in partitions " + partitions
+                + ", which are not replicated. Move the producers that still write to the source; if both"
+                + " clusters are meant to receive writes, run mirrorctl delete " + calls.mirror();
     }
 }

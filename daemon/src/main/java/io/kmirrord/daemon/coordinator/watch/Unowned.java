@@ -48,8 +48,8 @@ public record Unowned(String mirror, String topic, int partition, Reason reason,
     }
 
     private String line(int others) {
-        String line =
-                "mirror %s: %s-%s has no actor: %s".formatted(mirror, topic, partition < 0 ? "*" : partition, text);
+        String line = "mirror %s: %s-%s is not managed by any daemon: %s"
+                .formatted(mirror, topic, partition < 0 ? "*" : partition, text);
         return others == 0 ? line : line + " (and " + others + " more with reason " + reason + ")";
     }
 

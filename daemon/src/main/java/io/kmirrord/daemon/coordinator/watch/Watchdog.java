@@ -93,7 +93,7 @@ public final class Watchdog {
         checking = false;
         String text = String.valueOf(failure == null ? null : failure.getMessage());
         if (!text.equals(problem)) {
-            LOG.warn("partitions cannot be watched: {}", text);
+            LOG.warn("cannot monitor the partitions: {}", text);
             problem = text;
         }
         then.run();
@@ -161,13 +161,13 @@ public final class Watchdog {
             return;
         }
         orders.forEach((partition, order) -> LOG.warn(
-                "leadership of {} moves to node {}: the present leader has no working daemon",
+                "moving leadership of {} to node {}: the current leader has no working daemon",
                 partition,
                 order.get(0)));
         parts.queue().then(parts.destination().prefer(orders), (done, failure) -> {
             if (failure != null) {
                 LOG.warn(
-                        "leaderships of {} were not moved: {}",
+                        "failed to move leadership of {}: {}",
                         orders.keySet(),
                         DaemonsPrincipal.named(
                                 DaemonsPrincipal.refusal(failure, "ALTER on the cluster"), parts.writer()));

@@ -32,7 +32,8 @@ public final class HealthChecks {
         List<String> problems = new ArrayList<>();
         for (int i = 0; i < requested.size(); i++) {
             if (!requested.get(i).isDone()) {
-                problems.add("queue " + queues.get(i).name() + " has not moved for " + deadline.toMillis() + " ms");
+                problems.add(
+                        "queue " + queues.get(i).name() + " has made no progress for " + deadline.toMillis() + " ms");
             }
         }
         return problems;
@@ -65,7 +66,7 @@ public final class HealthChecks {
                 .filter(row -> row.sourceAwayMs() > 0)
                 .forEach(row -> awayMs.merge(row.mirror(), row.sourceAwayMs(), Math::max));
         return awayMs.entrySet().stream()
-                .map(each -> "the source of mirror '" + each.getKey() + "' has not answered for "
+                .map(each -> "the source of mirror '" + each.getKey() + "' has not responded for "
                         + TimeUnit.MILLISECONDS.toSeconds(each.getValue()) + " s")
                 .toList();
     }

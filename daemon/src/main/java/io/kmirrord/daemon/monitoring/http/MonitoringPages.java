@@ -25,7 +25,7 @@ public record MonitoringPages(
             case "/metrics" -> Page.metrics(metrics.get());
             case "/healthz" -> Page.verdict(liveness.get(), notes.get());
             case "/readyz" -> Page.verdict(readiness.get(), notes.get());
-            default -> Page.error(404, path + " is no page; there are /metrics, /healthz and /readyz");
+            default -> Page.error(404, path + " was not found; available paths: /metrics, /healthz and /readyz");
         };
     }
 }

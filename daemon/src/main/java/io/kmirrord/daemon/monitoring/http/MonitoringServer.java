@@ -49,9 +49,8 @@ public final class MonitoringServer implements AutoCloseable {
             server = HttpServer.create(new InetSocketAddress(listen.host(), listen.port()), WAITING);
         } catch (IOException | RuntimeException e) {
             throw new IOException(
-                    "http.listen = '" + listen + "' cannot be listened on: " + e.getMessage()
-                            + "; accepted: an address of this host with a free port; every instance on a host needs"
-                            + " a port of its own",
+                    "cannot listen on http.listen = '" + listen + "': " + e.getMessage()
+                            + "; accepted: an address of this host with a free port; each daemon on a host needs its own port",
                     e);
         }
         executor = executor();
@@ -94,7 +93,7 @@ public final class MonitoringServer implements AutoCloseable {
         String method = exchange.getRequestMethod();
         if (!method.equals("GET") && !method.equals("HEAD")) {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-            return Page.error(405, method + " is not served; accepted: GET, HEAD");
+            return Page.error(405, method + " is not allowed; accepted: GET, HEAD");
         }
         String length = exchange.getRequestHeaders().getFirst("Content-Length");
         if (exchange.getRequestHeaders().containsKey("Transfer-Encoding") || (length != null && !length.equals("0"))) {
@@ -106,8 +105,8 @@ public final class MonitoringServer implements AutoCloseable {
         try {
             return pages.page(exchange.getRequestURI().getPath());
         } catch (RuntimeException e) {
-            LOG.error("a page failed; this is a defect of kmirrord, please report it", e);
-            return Page.error(500, "the page failed; see the daemon's log");
+            LOG.error("an HTTP request failed; this is a bug in kmirrord, please report it", e);
+            return Page.error(500, "the request failed; see the daemon's log");
         }
     }
 

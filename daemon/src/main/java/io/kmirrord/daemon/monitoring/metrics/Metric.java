@@ -8,182 +8,197 @@ import java.util.stream.IntStream;
 
 /** Every metric of the daemon itself: its name as scraped, its labels, what it says. Immutable. */
 public enum Metric {
-    PARTITIONS(Kind.GAUGE, "kmirrord_partitions", "Mirror partitions led here, by state", "mirror", "state"),
+    PARTITIONS(Kind.GAUGE, "kmirrord_partitions", "Mirror partitions led by this node, by state", "mirror", "state"),
     PARTITIONS_EXPECTED(
             Kind.GAUGE,
             "kmirrord_partitions_expected",
-            "Partitions of the mirror in the whole cluster; published by the mirror's coordinator",
+            "Partitions of the mirror across the cluster; published by the mirror's coordinator",
             "mirror"),
     PARTITIONS_UNOWNED(
             Kind.GAUGE,
             "kmirrord_partitions_unowned",
-            "Those of the expected partitions that no daemon acts for: no leader, or no live daemon or bridge beside"
-                    + " it",
+            "Expected partitions that no daemon manages: they have no leader, or the leader has no working"
+                    + " daemon or storage bridge",
             "mirror"),
     NOT_SYNCED(
             Kind.GAUGE,
             "kmirrord_not_synced",
-            "Groups, configs and the like that are skipped, by reason; published by the mirror's coordinator,"
-                    + " named by mirrorctl describe",
+            "Groups, configs and other resources that are not synced, by reason; published by the mirror's"
+                    + " coordinator and listed by mirrorctl describe",
             "mirror",
             "reason"),
     GROUP_OFFSETS_COMMITTED(
             Kind.GAUGE,
             "kmirrord_group_offsets_committed",
-            "Offsets of consumer groups that were committed since this daemon coordinates the mirror",
+            "Consumer group offsets committed since this daemon became the mirror's coordinator",
             "mirror"),
     GROUP_SYNC_AGE(
             Kind.GAUGE,
             "kmirrord_group_sync_age_seconds",
-            "Since group offsets were last compared with the source; absent before the first time",
+            "Time since group offsets were last compared with the source; absent before the first comparison",
             "mirror"),
     MIRROR_LAG_SUM_RECORDS(
             Kind.GAUGE,
             "kmirrord_mirror_lag_sum_records",
-            "Offsets that the source is ahead, added over the mirror's partitions led here",
+            "Replication lag in offsets, summed over the mirror's partitions led by this node",
             "mirror"),
     MIRROR_LAG_MAX_RECORDS(
             Kind.GAUGE,
             "kmirrord_mirror_lag_max_records",
-            "Offsets that the source is ahead, of the worst of the mirror's partitions led here",
+            "Maximum replication lag in offsets among the mirror's partitions led by this node",
             "mirror"),
     MIRROR_LAG_SUM_SECONDS(
             Kind.GAUGE,
             "kmirrord_mirror_lag_sum_seconds",
-            "Age of the copies, added over the mirror's partitions led here",
+            "Replication lag in seconds, summed over the mirror's partitions led by this node",
             "mirror"),
     MIRROR_LAG_MAX_SECONDS(
             Kind.GAUGE,
             "kmirrord_mirror_lag_max_seconds",
-            "Time since the copy last held all that the source had, of the worst of the mirror's partitions led here;"
-                    + " grows while the source is away",
+            "Maximum time since a partition of the mirror led by this node was last caught up with the"
+                    + " source; grows while the source is unreachable",
             "mirror"),
     MIRROR_LAG_UNKNOWN(
             Kind.GAUGE,
             "kmirrord_mirror_lag_unknown_partitions",
-            "Partitions led here that should follow the source and whose lag is not known, such as in a first copy",
+            "Partitions led by this node that should be replicating and whose lag is unknown, for example"
+                    + " during initial replication",
             "mirror"),
     SOURCE_AWAY(
             Kind.GAUGE,
             "kmirrord_source_away_seconds",
-            "Time since the source last answered this daemon; 0 while it answers",
+            "Time since the source last responded to this daemon; 0 while the source is reachable",
             "mirror"),
     COPY_DIFFERENCES(
             Kind.GAUGE,
             "kmirrord_copy_differences",
-            "Places where replicas of partitions led here differ from the source, as their last comparisons found;"
-                    + " named by mirrorctl verify --status",
+            "Differences from the source that the last verification found in replicas of partitions led by"
+                    + " this node; listed by mirrorctl verify --status",
             "mirror"),
     VERIFY_AGE(
             Kind.GAUGE,
             "kmirrord_verify_age_seconds",
-            "Since the last full comparison with the source began, of the partition led here where that is longest ago;"
-                    + " absent while one of them never had one",
+            "Maximum time since the last full verification started, among partitions led by this node;"
+                    + " absent until each has been fully verified",
             "mirror"),
     PARTITION_LAG_RECORDS(
             Kind.GAUGE,
             "kmirrord_partition_lag_records",
-            "Offsets that the source is ahead of this partition's copy, as last known; absent while not known",
+            "Last known replication lag of the partition in offsets; absent while unknown",
             "mirror",
             "topic",
             "partition"),
     PARTITION_LAG_SECONDS(
             Kind.GAUGE,
             "kmirrord_partition_lag_seconds",
-            "Time since this partition's copy last held all that the source had; absent while not known",
+            "Time since the partition was last caught up with the source; absent while unknown",
             "mirror",
             "topic",
             "partition"),
     PARTITION_VERIFIED_OFFSET(
             Kind.GAUGE,
             "kmirrord_partition_verified_offset",
-            "Offset below which this partition's copy was compared with the source; absent before the first comparison",
+            "Offset below which the partition has been compared with the source; absent before the first"
+                    + " verification",
             "mirror",
             "topic",
             "partition"),
     PARTITION_SERIES_LEFT_OUT(
             Kind.GAUGE,
             "kmirrord_partition_series_left_out",
-            "Partitions led here that have no series of their own because there are more than the setting allows"),
+            "Partitions led by this node that have no series of their own because"
+                    + " metrics.partition.series.max is exceeded"),
     FETCHED_BYTES(
-            Kind.COUNTER, "kmirrord_fetched_bytes_total", "Bytes of record batches that the source sent", "mirror"),
+            Kind.COUNTER, "kmirrord_fetched_bytes_total", "Bytes of record batches fetched from the source", "mirror"),
     APPENDED_BYTES(
             Kind.COUNTER,
             "kmirrord_appended_bytes_total",
-            "Bytes of record batches that the bridge acknowledged",
+            "Bytes of record batches acknowledged by the storage bridge",
             "mirror"),
     APPENDED_BATCHES(
-            Kind.COUNTER, "kmirrord_appended_batches_total", "Record batches that the bridge acknowledged", "mirror"),
+            Kind.COUNTER,
+            "kmirrord_appended_batches_total",
+            "Record batches acknowledged by the storage bridge",
+            "mirror"),
     APPEND_DURATION(
             Kind.TIMER,
             "kmirrord_append_duration_seconds",
-            "From handing batches to the bridge to its acknowledgement",
+            "Time from sending batches to the storage bridge until its acknowledgement",
             "mirror"),
     APPEND_DURATION_MAX(
             Kind.GAUGE,
             "kmirrord_append_duration_seconds_max",
-            "The longest of the appends of the last minutes",
+            "Maximum append duration in the last few minutes",
             "mirror"),
     VERIFIED_BYTES(
             Kind.COUNTER,
             "kmirrord_verified_bytes_total",
-            "Bytes of record batches that were read from the source to compare copies with them",
+            "Bytes of record batches read from the source for verification",
             "mirror"),
     GAPS(
             Kind.COUNTER,
             "kmirrord_gaps_total",
-            "Times that the source's retention overtook the copy of a partition",
+            "Number of times the source deleted records of a partition before they were replicated",
             "mirror"),
     GAP_OFFSETS(
-            Kind.COUNTER, "kmirrord_gap_offsets_total", "Offsets that the copies miss because of such gaps", "mirror"),
+            Kind.COUNTER,
+            "kmirrord_gap_offsets_total",
+            "Offsets skipped because the source deleted them before they were replicated",
+            "mirror"),
     FAILURES(
             Kind.COUNTER,
             "kmirrord_failures_total",
-            "Times that a partition became FAILED, by reason",
+            "Number of times a partition became FAILED, by reason",
             "mirror",
             "code"),
     FETCH_MEMORY_USED(
-            Kind.GAUGE, "kmirrord_fetch_memory_used_bytes", "Fetched data in memory that is not appended yet"),
+            Kind.GAUGE,
+            "kmirrord_fetch_memory_used_bytes",
+            "Memory used by fetched data that has not been appended yet"),
     FETCH_MEMORY_LIMIT(
-            Kind.GAUGE, "kmirrord_fetch_memory_limit_bytes", "Bound of that, the setting fetch.memory.bytes"),
+            Kind.GAUGE, "kmirrord_fetch_memory_limit_bytes", "Memory limit for fetched data (fetch.memory.bytes)"),
     CATCH_UP_LIMIT(
             Kind.GAUGE,
             "kmirrord_catch_up_limit_bytes_per_second",
-            "What copies that are far behind may fetch beside the local broker's producers; 0: no limit, since there are"
-                    + " none, or by the setting fetch.yields.to.clients"),
+            "Fetch throughput limit for partitions with a large lag, which protects the local broker's"
+                    + " producers; 0 means no limit, because there are no producers or fetch.yields.to.clients is false"),
     LIMITED_PARTITIONS(
             Kind.GAUGE,
             "kmirrord_limited_partitions",
-            "Partitions whose next fetch waits now, by what limits it: the setting of the mirror, that of the daemon, or"
-                    + " clients of the local broker; absent where none waits",
+            "Partitions whose next fetch is throttled, by limit: the mirror's setting, the daemon's"
+                    + " setting, or clients of the local broker; absent if none is throttled",
             "mirror",
             "limit"),
     BRIDGE_CONNECTED(
-            Kind.GAUGE, "kmirrord_bridge_connected", "1 while the socket of the local storage bridge answers, else 0"),
+            Kind.GAUGE,
+            "kmirrord_bridge_connected",
+            "1 if the local storage bridge responds on its socket, otherwise 0"),
     BRIDGE_LINKED(
             Kind.GAUGE,
             "kmirrord_bridge_linked",
-            "1 if the bridge found all that it needs in its broker, 0 if it refuses every operation or is not known"),
+            "1 if the storage bridge linked to its broker, 0 if it rejects every operation or its status"
+                    + " is unknown"),
     STATE_TOPIC_HEALTHY(
             Kind.GAUGE,
             "kmirrord_state_topic_healthy",
-            "1 while the state topic can be read and written by this daemon, else 0"),
+            "1 if this daemon can read and write the state topic, otherwise 0"),
     CERTIFICATE_EXPIRY(
             Kind.GAUGE,
             "kmirrord_certificate_expiry_timestamp_seconds",
-            "When the certificate expires with which this daemon logs in, in seconds since 1970; used_for is destination,"
-                    + " or source and the name of a profile",
+            "Expiry time of a client certificate of this daemon, in seconds since the Unix epoch; used_for"
+                    + " is destination, or source followed by a profile name",
             "used_for",
             "file"),
     STATE_RECORDS_SKIPPED(
             Kind.COUNTER,
             "kmirrord_state_topic_skipped_records_total",
-            "Records of the state topic that could not be read, and were skipped"),
+            "Unreadable records in the state topic that were skipped"),
     SNAPSHOT_AGE(
             Kind.GAUGE,
             "kmirrord_snapshot_age_seconds",
-            "Age of the state that the gauges here show; more than a few seconds: the daemon's queues do not move"),
-    BUILD(Kind.INFO, "kmirrord_build_info", "Always 1; the label says what runs", "version");
+            "Age of the state that the gauges report; more than a few seconds means that the daemon's"
+                    + " queues are stalled"),
+    BUILD(Kind.INFO, "kmirrord_build_info", "Always 1; the label identifies the running version", "version");
 
     public enum Kind {
         GAUGE,

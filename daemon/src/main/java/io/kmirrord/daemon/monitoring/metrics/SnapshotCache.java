@@ -83,7 +83,7 @@ public final class SnapshotCache {
             taken = true;
             takenAt = nanoClock.getAsLong();
         } else {
-            LOG.warn("the daemon could not report its state; metrics and health checks show an old one", problem);
+            LOG.warn("the daemon failed to report its state; metrics and health checks show stale data", problem);
         }
     }
 

@@ -67,7 +67,9 @@ public final class Reporter {
     public void start(CompletableFuture<Map<PartitionId, PartitionProgress>> before, Duration summaryInterval) {
         queue.then(before, (found, problem) -> {
             if (found == null) {
-                LOG.warn("the lag of sources that are away is unknown: {}", String.valueOf(problem));
+                LOG.warn(
+                        "failed to read earlier progress, so the lag of unreachable sources is unknown: {}",
+                        String.valueOf(problem));
             } else {
                 earlier.putAll(found);
             }

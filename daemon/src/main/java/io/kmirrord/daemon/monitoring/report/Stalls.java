@@ -4,6 +4,7 @@ package io.kmirrord.daemon.monitoring.report;
 import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +83,7 @@ final class Stalls {
         int more = unreported.size() - NAMED;
         String text = "no progress for " + STILL_MS / 1000 + " s: "
                 + String.join("; ", unreported.subList(0, Math.min(NAMED, unreported.size())))
-                + (more > 0 ? "; and " + more + " more partitions" : "");
+                + (more > 0 ? "; and " + Plural.of(more, "more partition") : "");
         unreported.clear();
         reportedMs = nowMs;
         return text;

@@ -39,11 +39,11 @@ record NotifyCommand(Path program, Duration deadline) {
                 .start();
         try {
             if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException(program + " did not end within " + deadline.toMillis() + " ms");
+                throw new IOException(program + " did not exit within " + deadline.toMillis() + " ms");
             }
             if (process.exitValue() != 0) {
                 byte[] said = process.getInputStream().readNBytes(OUTPUT_BYTES);
-                throw new IOException(program + " ended with " + process.exitValue() + ": "
+                throw new IOException(program + " exited with code " + process.exitValue() + ": "
                         + new String(said, StandardCharsets.UTF_8).strip());
             }
         } catch (InterruptedException e) {

@@ -73,10 +73,12 @@ public final class ServiceNotifier implements AutoCloseable {
             if (problems.isEmpty()) {
                 send(command, List.of("WATCHDOG=1"));
             } else {
-                LOG.error("no notification for systemd, which restarts a daemon that stays like this: {}", problems);
+                LOG.error(
+                        "withholding the systemd watchdog notification; systemd restarts the daemon if this persists: {}",
+                        problems);
             }
         } catch (RuntimeException e) {
-            LOG.error("the check for systemd failed; this is a defect of kmirrord, please report it", e);
+            LOG.error("the systemd watchdog check failed; this is a bug in kmirrord, please report it", e);
         }
     }
 

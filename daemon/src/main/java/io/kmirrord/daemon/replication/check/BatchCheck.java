@@ -3,6 +3,7 @@ package io.kmirrord.daemon.replication.check;
 
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.RecordBatches;
+import io.kmirrord.statemachine.settings.Plural;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,8 +54,8 @@ public final class BatchCheck {
 
     private static String control(ByteBuf records, BatchHeader header) {
         if (header.sizeInBytes() > MOST_CONTROL_BYTES || header.recordCount() > 1) {
-            return header.sizeInBytes() + " bytes with " + header.recordCount() + " records; accepted: up to "
-                    + MOST_CONTROL_BYTES + " bytes with one record";
+            return header.sizeInBytes() + " bytes with " + Plural.of(header.recordCount(), "record")
+                    + "; accepted: up to " + MOST_CONTROL_BYTES + " bytes with one record";
         }
         if ((header.attributes() & COMPRESSION) != 0) {
             return "it is compressed";
@@ -71,7 +72,7 @@ public final class BatchCheck {
             }
             return "";
         } catch (IOException | RuntimeException e) {
-            return "no end of a transaction: " + e.getMessage();
+            return "invalid transaction marker: " + e.getMessage();
         }
     }
 

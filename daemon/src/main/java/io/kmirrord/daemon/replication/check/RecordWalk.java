@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication.check;
 
+import io.kmirrord.statemachine.settings.Plural;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -45,12 +46,12 @@ final class RecordWalk {
             // Old clients wrote some that do not rise, and brokers took them: no harm comes of those.
             if (delta < 0) {
                 throw new IOException("record " + i + " has offset delta " + delta + " after " + last
-                        + "; the last of the batch is " + lastOffsetDelta);
+                        + "; the batch's last offset delta is " + lastOffsetDelta);
             }
             last = delta;
         }
         if (at < filled || fill()) {
-            throw new IOException("it has more than the " + count + " records that it counts");
+            throw new IOException("it contains more than the " + Plural.of(count, "record") + " that it declares");
         }
     }
 
@@ -70,7 +71,7 @@ final class RecordWalk {
         int headers = varint();
         // A header takes two bytes or more: a size each for key and value.
         if (headers < 0 || headers > (end - position()) / 2) {
-            throw new IOException("record at offset delta " + delta + " counts " + headers + " headers in "
+            throw new IOException("record at offset delta " + delta + " declares " + headers + " headers in "
                     + (end - position()) + " bytes");
         }
         need((long) headers * HEADER_BYTES);
@@ -79,7 +80,7 @@ final class RecordWalk {
             field(end, -1);
         }
         if (position() != end) {
-            throw new IOException("record at offset delta " + delta + " has another size than it says");
+            throw new IOException("record at offset delta " + delta + " does not have its declared size");
         }
         return delta;
     }

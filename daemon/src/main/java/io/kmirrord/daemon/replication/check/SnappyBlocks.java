@@ -61,7 +61,7 @@ final class SnappyBlocks {
                     return;
                 }
                 throw new IOException(
-                        "snappy block of " + compressed + " bytes that says to be " + size + " when decompressed");
+                        "snappy block of " + compressed + " bytes that declares a decompressed size of " + size);
             }
         }
         throw new IOException("snappy block of " + compressed + " bytes without a size");

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.sync.acls;
 
 import io.kmirrord.daemon.source.profile.SourcePolicy;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordValue.Skipped;
 import org.apache.kafka.common.acl.AclBinding;
 
@@ -14,23 +15,25 @@ final class AclNotes {
     static Skipped blocked(AclBinding acl, AclReason reason) {
         String text = switch (reason) {
             case RESOURCE_NEVER_SYNCED ->
-                "is a right on the cluster, on users or on tokens, which each cluster has for itself";
-            case INTERNAL_TOPIC -> "is about Kafka's internal topics or kmirrord's own";
-            case DENY_EVERYONE -> "would shut out everyone here, brokers and daemons too";
+                "is a permission on the cluster, users or tokens, which each cluster manages separately";
+            case INTERNAL_TOPIC -> "applies to internal topics of Kafka or kmirrord";
+            case DENY_EVERYONE -> "would lock out every principal on the destination, including brokers and daemons";
             case DENY_DAEMONS ->
-                "may shut out the daemons here, as its principal has rights of theirs, and they could not undo it";
+                "could lock out the daemons on the destination, which depend on its principal's permissions"
+                        + " and could not undo the change";
             case ADDRESS_RANGE ->
-                "is for a range of addresses, which this cluster would store and never match: that takes Kafka 4.4 and"
-                        + " metadata.version 4.4 (kafka-features upgrade --release-version 4.4)";
+                "applies to an address range, which the destination would store but never match: this requires"
+                        + " Kafka 4.4 and metadata.version 4.4 (kafka-features upgrade --release-version 4.4)";
             case WITHOUT_EFFECT ->
-                "is for a range of addresses, which the source stores and never matches, so that it has no effect there";
-            default -> "is of a kind that this daemon's release does not know";
+                "applies to an address range, which the source stores but never matches, so it has no effect"
+                        + " on the source";
+            default -> "has a type that this daemon's release does not support";
         };
         return acl(
                 acl,
                 reason,
-                text + "; it stays at the source: add it by hand if it is wanted here, or exclude it with"
-                        + " acls.exclude");
+                text
+                        + "; it is not synced: add it manually if the destination needs it, or exclude it with acls.exclude");
     }
 
     static Skipped notAllowed(AclBinding acl, SourcePolicy policy) {
@@ -38,28 +41,31 @@ final class AclNotes {
                 acl,
                 AclReason.NOT_ALLOWED,
                 "is not within acls.allowed in " + policy.where()
-                        + ", and is neither added nor removed here: add it there, on the host of every node, or exclude it with"
-                        + " acls.exclude");
+                        + ", so it is neither added nor removed on the destination: add it to acls.allowed on every"
+                        + " node's host, or exclude it with acls.exclude");
     }
 
     static Skipped limited(AclBinding allow, AclBinding deny) {
         return acl(
                 allow,
                 AclReason.LIMITED_AT_SOURCE,
-                "would give more here than at the source, where '" + AclTexts.of(deny)
-                        + "' limits it, which is not synced; it is not added, and stays if it is here already: add by hand"
-                        + " what is wanted here");
+                "would grant more on the destination than on the source, where it is restricted by '"
+                        + AclTexts.of(deny)
+                        + "', which is not synced; it is not added, and is kept if it already exists: add the required"
+                        + " ACLs manually");
     }
 
     static Skipped refused(AclBinding acl, boolean added, String text) {
-        return acl(acl, AclReason.REFUSED, (added ? "was not added" : "was not removed") + " here: " + text);
+        return acl(
+                acl, AclReason.REFUSED, (added ? "was not added" : "was not removed") + " on the destination: " + text);
     }
 
     /** @param waiting how many changes that give rights */
     static Skipped waits(int waiting) {
         return all(
                 AclReason.REFUSED,
-                waiting + " changes that give rights wait until those that take rights are made, see the others");
+                Plural.of(waiting, "change that grants permissions is", "changes that grant permissions are")
+                        + " postponed until the changes that revoke permissions succeed; see the other ACL entries");
     }
 
     static Skipped unknownPrincipal(String principal) {
@@ -67,27 +73,27 @@ final class AclNotes {
                 "principal",
                 principal,
                 AclReason.PRINCIPAL_UNKNOWN.name(),
-                "has ACLs that are synced and no SCRAM credential here, so it cannot log in; create it with"
-                        + " kafka-configs --alter --add-config 'SCRAM-SHA-512=[password=...]' --entity-type users");
+                "has synced ACLs but no SCRAM credential on the destination, so it cannot authenticate; create"
+                        + " one with kafka-configs --alter --add-config 'SCRAM-SHA-512=[password=...]' --entity-type users");
     }
 
     static Skipped usersUnreadable(boolean atSource, String text) {
         return all(
                 AclReason.USERS_UNREADABLE,
-                (atSource ? "the users of the source" : "the users here") + " cannot be read: " + text
+                (atSource ? "the source's users" : "the destination's users") + " cannot be read: " + text
                         + "; grant DESCRIBE" + " on the cluster to " + principal(atSource)
                         + ", or unknown principals are not reported");
     }
 
     /** Returns the message for a cluster whose ACLs cannot be read. */
     static Skipped unreadable(boolean atSource, AclRefusal refusal) {
-        String side = atSource ? "the source" : "this cluster";
+        String side = atSource ? "the source" : "the destination";
         return switch (refusal.kind()) {
             case NO_AUTHORIZER ->
                 all(
                         AclReason.NO_AUTHORIZER,
-                        side + " has no authorizer: nothing is added or removed; set authorizer.class.name there, or"
-                                + " acls.sync.enabled=false");
+                        side + " has no authorizer, so no ACLs are added or removed; set authorizer.class.name on that"
+                                + " cluster, or set acls.sync.enabled=false");
             case DENIED ->
                 all(
                         atSource ? AclReason.SOURCE_UNAUTHORIZED : AclReason.DESTINATION_UNAUTHORIZED,
@@ -100,11 +106,12 @@ final class AclNotes {
     static Skipped notAlterable(String text) {
         return all(
                 AclReason.DESTINATION_UNAUTHORIZED,
-                "ACLs cannot be changed here: " + text + "; grant ALTER on the cluster to " + principal(false));
+                "ACLs cannot be changed on the destination: " + text + "; grant ALTER on the cluster to "
+                        + principal(false));
     }
 
     private static String principal(boolean atSource) {
-        return atSource ? "the mirror's principal there" : "the daemons' principal";
+        return atSource ? "the mirror's principal on the source" : "the daemons' principal";
     }
 
     private static Skipped acl(AclBinding acl, AclReason reason, String text) {

@@ -88,8 +88,8 @@ public record AclReader(
     private void requireSource(AclFacts facts, AclAnswer there) {
         String expected = facts.sourceClusterId();
         if (expected != null && !expected.equals(there.clusterId())) {
-            throw new NoAnswerException("cluster " + there.clusterId() + " answered as the source of mirror '"
-                    + state.mirror() + "'; accepted: " + expected + ". Correct " + SourceSettings.WHERE);
+            throw new NoAnswerException("the source of mirror '" + state.mirror() + "' reports cluster id "
+                    + there.clusterId() + "; expected: " + expected + ". Correct " + SourceSettings.WHERE);
         }
     }
 

@@ -150,8 +150,8 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
         setBack.retainAll(done.added);
         if (!setBack.isEmpty()) {
             LOG.warn(
-                    "mirror {}: {} ACLs that are under sync were missing here and are set back: [{}]; to be rid of them remove them at"
-                            + " the source, or exclude them with acls.exclude",
+                    "mirror {}: restored synced ACLs that were missing on the destination ({}): [{}]; to remove"
+                            + " them permanently, delete them on the source or exclude them with acls.exclude",
                     state.mirror(),
                     setBack.size(),
                     AclTexts.list(setBack));

@@ -72,7 +72,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements 
                             topic,
                             new ConfigRefusal(
                                     ConfigRefusal.Kind.NOT_NOW,
-                                    MIN_IN_SYNC + " is not changed while its leaders are unknown: "
+                                    MIN_IN_SYNC + " is not changed while the topic's leaders are unknown: "
                                             + Problems.text(problem))));
             described.found().values().stream()
                     .filter(topic -> topic.partitions().stream().anyMatch(partition -> partition.leader() == null))

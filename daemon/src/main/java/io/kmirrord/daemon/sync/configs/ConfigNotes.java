@@ -14,8 +14,9 @@ final class ConfigNotes {
                 topic,
                 key,
                 ConfigReason.SHRINK_DELAYED,
-                lessKept(there, here) + "; applied at " + Instant.ofEpochMilli(dueMs)
-                        + " unless the source takes it back; on.source.shrink=apply applies it at once, keep never");
+                lessKept(there, here) + "; will be applied at " + Instant.ofEpochMilli(dueMs)
+                        + " unless the source reverts it; on.source.shrink=apply applies it immediately, and"
+                        + " on.source.shrink=keep never does");
     }
 
     static Skipped kept(String topic, String key, @Nullable String there, @Nullable String here) {
@@ -27,13 +28,13 @@ final class ConfigNotes {
                 topic,
                 key,
                 ConfigReason.LARGE_BATCHES,
-                (there == null ? "is not set" : "is " + there) + " at the source, " + here
-                        + " here: the topic holds batches that need larger segments. Nothing needs to be done");
+                (there == null ? "is not set" : "is " + there) + " on the source, " + here
+                        + " on the destination: the topic contains batches that need larger segments. No action is needed");
     }
 
     private static String lessKept(@Nullable String there, @Nullable String here) {
-        String source = there == null ? "is not set at the source any more" : "is " + there + " at the source";
-        return source + ", " + here + " here: less would be kept";
+        String source = there == null ? "is no longer set on the source" : "is " + there + " on the source";
+        return source + ", " + here + " on the destination: the change would retain less data";
     }
 
     static Skipped inherited(InheritedConfig config) {
@@ -41,8 +42,8 @@ final class ConfigNotes {
                 "config",
                 config.key(),
                 ConfigReason.INHERITED_LESS.name(),
-                "is " + config.there() + " by default at the source, " + config.here() + " here: "
-                        + config.consequence() + ", of topics that have no value of their own: " + config.names() + "; "
+                "defaults to " + config.there() + " on the source and " + config.here() + " on the destination: "
+                        + config.consequence() + ". Topics that use the default: " + config.names() + "; "
                         + config.whatToDo());
     }
 
@@ -52,7 +53,7 @@ final class ConfigNotes {
                 key,
                 ConfigReason.UNSUPPORTED_KEY,
                 "is " + value
-                        + " at the source; this cluster's release does not know the key: add it to"
+                        + " on the source, but the destination's Kafka version does not support this config: add it to"
                         + " topic.properties.exclude, or upgrade the brokers");
     }
 
@@ -61,39 +62,40 @@ final class ConfigNotes {
                 topic,
                 key,
                 ConfigReason.INVALID_VALUE,
-                (value == null ? "cannot be removed" : "cannot become " + value) + " here: " + text
-                        + "; set topic.config." + key + " to a value that this cluster accepts, or add the key to"
-                        + " topic.properties.exclude");
+                (value == null ? "cannot be removed" : "cannot be set to " + value) + " on the destination: " + text
+                        + "; set topic.config." + key
+                        + " to a value that the destination accepts, or add the key to topic.properties.exclude");
     }
 
     static Skipped uncleanElection(String topic, boolean supported) {
         return topic(
                 topic,
                 ConfigReason.SOURCE_UNCLEAN_ELECTION,
-                "the source may elect a leader that lacks records (unclean.leader.election.enable=true there): records"
-                        + " that are here already can then be gone there, and others in their place. It is not taken over; "
+                "the source may elect a leader that lacks records (unclean.leader.election.enable=true), so"
+                        + " records that were already replicated can be lost or replaced on the source. This config is"
+                        + " not synced; "
                         + (supported
-                                ? "mirror.support.unclean.leader.election=true lets this copy follow, and saves what it"
-                                        + " cuts"
-                                : "such partitions become FAILED here, with nothing removed. Set it to false at the source,"
-                                        + " or mirror.support.unclean.leader.election=true to follow"));
+                                ? "with mirror.support.unclean.leader.election=true, the destination salvages and then truncates"
+                                        + " such records"
+                                : "such partitions become FAILED on the destination, and nothing is truncated. Set it to false"
+                                        + " on the source, or set mirror.support.unclean.leader.election=true to truncate automatically"));
     }
 
     static Skipped elsewhere(String topic, String mirror) {
         return topic(
                 topic,
                 ConfigReason.OTHER_MIRROR,
-                "its configs are not followed: mirror '" + mirror
-                        + "' has been given the topic later, and follows them;" + " stop the topic in one of both");
+                "its configs are not synced by this mirror: the topic was later added to mirror '" + mirror
+                        + "', which syncs them; stop the topic in one of the two mirrors");
     }
 
     static Skipped remoteStorage(String topic) {
         return topic(
                 topic,
                 ConfigReason.REMOTE_STORAGE,
-                "the topic has remote storage at the destination (remote.storage.enable=true), where a mirror's records"
-                        + " cannot be cut or compared: its partitions become FAILED. Set it to false here;"
-                        + " or stop the topic");
+                "the topic uses remote storage on the destination (remote.storage.enable=true), where mirrored"
+                        + " records cannot be truncated or compared: its partitions become FAILED. Set it to false on"
+                        + " the destination, or stop the topic");
     }
 
     static Skipped notReadableThere(String topic, ConfigRefusal refusal) {
@@ -101,8 +103,8 @@ final class ConfigNotes {
         return topic(
                 topic,
                 denied ? ConfigReason.SOURCE_UNAUTHORIZED : ConfigReason.UNREADABLE,
-                "its configs cannot be read at the source: " + refusal.text()
-                        + (denied ? "; grant DESCRIBE_CONFIGS on the topic to the mirror's principal there" : ""));
+                "its configs cannot be read on the source: " + refusal.text()
+                        + (denied ? "; grant DESCRIBE_CONFIGS on the source topic to the mirror's principal" : ""));
     }
 
     static Skipped notReadable(String topic, ConfigRefusal refusal) {
@@ -110,7 +112,7 @@ final class ConfigNotes {
         return topic(
                 topic,
                 denied ? ConfigReason.DESTINATION_UNAUTHORIZED : ConfigReason.UNREADABLE,
-                "its configs cannot be read here: " + refusal.text()
+                "its configs cannot be read on the destination: " + refusal.text()
                         + (denied ? "; grant DESCRIBE_CONFIGS on the topic to the daemons' principal" : ""));
     }
 
@@ -118,7 +120,7 @@ final class ConfigNotes {
         return topic(
                 topic,
                 ConfigReason.DESTINATION_UNAUTHORIZED,
-                "its configs cannot be changed here: " + text
+                "its configs cannot be changed on the destination: " + text
                         + "; grant ALTER_CONFIGS on the topic to the daemons' principal");
     }
 

@@ -91,7 +91,7 @@ public final class ConfigSync {
     private ConfigFacts remoteStorage(ConfigFacts facts, Map<String, ConfigAnswer> here) {
         Map<String, RecordValue.ConfigSync> changed = ConfigRound.remoteStorage(facts, here, state.nowMs());
         changed.forEach((topic, memory) -> LOG.warn(
-                "mirror {}: topic {} has {} storage here",
+                "mirror {}: topic {} has {} storage on the destination",
                 state.mirror(),
                 topic,
                 memory.remoteStorage() ? "remote" : "no remote"));

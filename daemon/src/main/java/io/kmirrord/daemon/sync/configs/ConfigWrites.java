@@ -133,8 +133,8 @@ final class ConfigWrites {
         LOG.info("mirror {}: topic {}: configs as at the source: {}", state.mirror(), topic, change);
         if (!plan.setBack().isEmpty()) {
             LOG.warn(
-                    "mirror {}: topic {}: configs that are under sync were changed here and set back: {}; set topic.config.KEY"
-                            + " of the mirror for a value of its own, or exclude the key",
+                    "mirror {}: topic {}: reverted changes to synced configs on the destination: {}; to keep a"
+                            + " different value, set topic.config.KEY on the mirror or add the key to topic.properties.exclude",
                     state.mirror(),
                     topic,
                     plan.setBack());

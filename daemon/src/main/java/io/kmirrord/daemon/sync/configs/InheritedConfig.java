@@ -74,14 +74,14 @@ public record InheritedConfig(String key, String there, String here, List<String
     /** Returns the effect of the difference, for operators. */
     public String consequence() {
         return key.equals(ConfigValues.MAX_BYTES)
-                ? "producers of larger records would be refused here after a failover"
-                : "less is kept here than at the source";
+                ? "the destination would reject larger records after a failover"
+                : "the destination retains less data than the source";
     }
 
     /** Returns the remedy, for operators. */
     public String whatToDo() {
-        return "what the source's brokers set is not taken over: set topic.config." + key
-                + " of the mirror for all of its topics, or the key on these topics here, which keeps it, or the default of"
-                + " the brokers here";
+        return "broker defaults are not synced: set topic.config." + key
+                + " on the mirror for all of its topics, set the config on these destination topics (the sync"
+                + " keeps it), or change the destination's broker default";
     }
 }

@@ -42,8 +42,8 @@ public final class AclComparison {
             return isNone(source) && isNone(here) ? Part.of(List.of()) : Part.unread(unread(source, here));
         }
         List<Difference> found = new ArrayList<>();
-        String add = synced ? "the next round of the sync adds it" : "acls.sync.enabled=true would add it";
-        String remove = synced ? "the next round of the sync removes it" : "added by the sync, which would remove it";
+        String add = synced ? "the next sync adds it" : "acls.sync.enabled=true would add it";
+        String remove = synced ? "the next sync removes it" : "added by the sync, which would remove it";
         Map<String, String> blocked = new HashMap<>();
         round.plan().skipped().forEach(one -> blocked.put(one.name(), one.reason()));
         for (AclBinding acl : AclTexts.sorted(inScope(compared, compared.source(), compared.here()))) {
@@ -54,7 +54,8 @@ public final class AclComparison {
         }
         for (AclBinding acl : AclTexts.sorted(inScope(compared, compared.here(), compared.source()))) {
             boolean removed = round.plan().removed().contains(acl);
-            found.add(onlyHere(acl, removed ? remove : "the destination's own, which no sync removes", !removed));
+            found.add(onlyHere(
+                    acl, removed ? remove : "created on the destination; the sync never removes it", !removed));
         }
         return Part.of(found);
     }

@@ -93,17 +93,17 @@ public final class ConfigComparison {
             return new Note(
                     reported.orElse(
                             followed
-                                    ? "the next round of the sync makes it as at the source"
+                                    ? "the next sync applies the source's value"
                                     : "not synced while no partition of the topic is MIRRORING"),
                     false);
         }
         if (!now.settings().takes(key)) {
             return new Note(
                     now.settings().excludes().contains(key)
-                            ? "not taken over: topic.properties.exclude"
-                            : "never taken over from a source",
+                            ? "not synced: topic.properties.exclude"
+                            : "never synced from a source",
                     true);
         }
-        return new Note("set here and never taken over from the source", true);
+        return new Note("set on the destination and never synced from the source", true);
     }
 }

@@ -97,17 +97,17 @@ public record GroupComparison(
         if (ordinary) {
             words.add("synced every " + intervalMs + " ms");
         } else if (kinds.get(group) == GroupList.Kind.ACTIVE) {
-            words.add("has members here, who commit their own offsets");
+            words.add("has active members on the destination, which commit their own offsets");
         } else if (kinds.get(group) == GroupList.Kind.OTHER) {
-            words.add("is no consumer group here; rename one of the two");
+            words.add("is not a consumer group on the destination; rename one of the two groups");
         } else if (states.get(partition) != StateName.MIRRORING) {
             words.add("not synced while the partition is " + states.get(partition));
         } else if (known != null) {
             words.add(known);
         } else if (!syncing) {
-            words.add("no round of the sync of groups has ended lately: the log of the mirror's coordinator says why");
+            words.add("no group offset sync has completed recently: check the log of the mirror's coordinator");
         } else if (behind < 0) {
-            words.add("the sync leaves it until the source goes back itself");
+            words.add("the sync does not rewind it unless the offset is rewound on the source");
         }
         return String.join("; ", words);
     }

@@ -68,8 +68,8 @@ public record GroupReading(GroupList list, GroupOffsets offsets) {
             unread.add(new Unread(
                     Subject.GROUPS,
                     side,
-                    "those of a coordinator cannot be listed at the " + side + ": " + problem,
-                    "check the brokers there, then repeat"));
+                    "the groups of a coordinator cannot be listed on the " + side + ": " + problem,
+                    "check that cluster's brokers, then retry"));
         }
         Map<String, String> failed = read.offsets().failed();
         for (String why : new TreeSet<>(failed.values())) {

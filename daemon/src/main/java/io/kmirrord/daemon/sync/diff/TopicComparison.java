@@ -88,15 +88,17 @@ public record TopicComparison(
                     name,
                     "topic id " + TopicIds.toText(there.id()),
                     "topic id " + TopicIds.toText(own.id()),
-                    "another topic of the same name; stop it, delete or rename one of them, and start it anew"));
+                    "a different topic with the same name; stop it and, if the records of one of the two are not"
+                            + " needed, delete that one and start the topic again"));
         } else if (there.partitions() != own.partitions()) {
             found.add(differs(
                     name,
                     there.toString(),
                     own.toString(),
                     there.partitions() > own.partitions()
-                            ? "the next discovery adds them here"
-                            : "partitions cannot be removed: add them at the source, or recreate the topic here"));
+                            ? "the next topic discovery adds them on the destination"
+                            : "partitions cannot be removed: add them on the source, or recreate the destination topic if"
+                                    + " its records are not needed"));
         }
     }
 
@@ -111,8 +113,9 @@ public record TopicComparison(
     private String gone(String name) {
         String why = unavailable.get(name);
         return why == null
-                ? "its topic is gone at the source, or the mirror's principal may not describe it; the copy is kept"
-                : "cannot be used at the source: " + why;
+                ? "the topic was deleted on the source, or the mirror's principal lacks DESCRIBE on it; the"
+                        + " destination topic is kept"
+                : "cannot be used on the source: " + why;
     }
 
     private String lacking(String name, @Nullable Desired desired) {
@@ -120,13 +123,16 @@ public record TopicComparison(
             return "the mirror has stopped it";
         }
         if (desired != null) {
-            return "desired state " + desired + ", not created here yet or deleted here; describe shows which";
+            return "desired state " + desired
+                    + ", but not yet created or deleted on the destination; mirrorctl describe shows which";
         }
-        return elsewhere.getOrDefault(name, "not started: mirrorctl start, or discovery, creates it");
+        return elsewhere.getOrDefault(name, "not started: mirrorctl start or topic discovery creates it");
     }
 
     private String local(String name) {
         return elsewhere.getOrDefault(
-                name, "a topic of this name that the mirror does not mirror; start shows whether it can be");
+                name,
+                "a destination topic with this name that is not part of the mirror; mirrorctl start reports"
+                        + " whether it can be mirrored");
     }
 }

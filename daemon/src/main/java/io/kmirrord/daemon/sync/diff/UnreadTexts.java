@@ -22,13 +22,13 @@ public final class UnreadTexts {
 
     /** For a whole subject. */
     public static Unread of(Subject subject, Side side, Throwable problem) {
-        String where = "cannot be read at the " + side + ": ";
+        String where = "cannot be read on the " + side + ": ";
         if (problem instanceof UnsupportedVersionException) {
             return new Unread(
                     subject,
                     side,
-                    where + "its release does not know the question" + since(subject),
-                    "leave the subject out with --only, or upgrade that cluster");
+                    where + "its Kafka version does not support the request" + since(subject),
+                    "omit the subject with --only, or upgrade that cluster");
         }
         if (problem instanceof AuthorizationException) {
             return new Unread(subject, side, where + Problems.text(problem), grant(subject, side));
@@ -38,28 +38,33 @@ public final class UnreadTexts {
                     subject, side, where + Problems.text(problem), "correct the credentials of " + principal(side));
         }
         if (problem instanceof TimeoutException || problem instanceof org.apache.kafka.common.errors.TimeoutException) {
-            return new Unread(subject, side, where + "no answer in time", "check the brokers there, then repeat");
+            return new Unread(
+                    subject, side, where + "the request timed out", "check that cluster's brokers, then retry");
         }
-        return new Unread(subject, side, where + Problems.text(problem), "see the reason, then repeat");
+        return new Unread(
+                subject,
+                side,
+                where + Problems.text(problem),
+                "look up the error in that cluster's broker logs, then retry");
     }
 
     /** For the ACLs of a side. */
     public static Unread of(Side side, AclRefusal refusal) {
-        String where = "cannot be read at the " + side + ": ";
+        String where = "cannot be read on the " + side + ": ";
         return switch (refusal.kind()) {
             case DENIED -> new Unread(Subject.ACLS, side, where + refusal.text(), grant(Subject.ACLS, side));
             case NO_AUTHORIZER ->
                 new Unread(
                         Subject.ACLS,
                         side,
-                        where + "it has no authorizer, and so no ACLs, while the other cluster has some",
-                        "leave the subject out with --only, or set authorizer.class.name there");
+                        where + "it has no authorizer and therefore no ACLs, while the other cluster has ACLs",
+                        "omit the subject with --only, or set authorizer.class.name on that cluster");
             default ->
                 new Unread(
                         Subject.ACLS,
                         side,
                         where + refusal.text(),
-                        "leave the subject out with --only, or see the reason");
+                        "omit the subject with --only, or look up the error in that cluster's broker logs");
         };
     }
 
@@ -68,7 +73,7 @@ public final class UnreadTexts {
         return new Unread(
                 subject,
                 side,
-                "those of " + shown(names) + " cannot be read at the " + side + ": " + why,
+                "those of " + shown(names) + " cannot be read on the " + side + ": " + why,
                 grant(subject, side));
     }
 
@@ -80,8 +85,8 @@ public final class UnreadTexts {
 
     private static String since(Subject subject) {
         return switch (subject) {
-            case QUOTAS -> ", which Kafka answers since 2.6";
-            case USERS -> ", which Kafka answers since 2.7, and with KRaft since 3.5";
+            case QUOTAS -> ", which requires Kafka 2.6";
+            case USERS -> ", which requires Kafka 2.7, or 3.5 with KRaft";
             case TOPICS, CONFIGS, GROUPS, ACLS -> "";
         };
     }
@@ -99,6 +104,6 @@ public final class UnreadTexts {
     }
 
     private static String principal(Side side) {
-        return side == Side.SOURCE ? "the mirror's principal at the source" : "the daemons' principal";
+        return side == Side.SOURCE ? "the mirror's principal on the source" : "the daemons' principal";
     }
 }

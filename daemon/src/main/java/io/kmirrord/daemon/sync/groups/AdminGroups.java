@@ -179,7 +179,9 @@ public final class AdminGroups implements ClusterGroups {
             String reported = String.valueOf(problem.getMessage());
             if (problem instanceof GroupAuthorizationException) {
                 denied.add(group);
-                why.put(group, reported + "; grant Describe on the group to the principal that reads it there");
+                why.put(
+                        group,
+                        reported + "; grant Describe on the group to the principal that reads it on that cluster");
             } else if (!(problem instanceof GroupIdNotFoundException)) {
                 why.put(group, reported);
             }
@@ -278,9 +280,9 @@ public final class AdminGroups implements ClusterGroups {
             return Problems.text(problem) + "; grant Describe on the topic to the principal that reads it";
         }
         String reported = problem instanceof TimeoutException
-                ? "no answer in " + RANGES_TIMEOUT_MS / 1_000 + " s"
+                ? "no response within " + RANGES_TIMEOUT_MS / 1_000 + " s"
                 : Problems.text(problem);
-        return reported + "; see whether the partition has a leader that answers";
+        return reported + "; check that the partition has a reachable leader";
     }
 
     /** Completes when every answer is there; the takers are called one at a time. */

@@ -8,7 +8,7 @@ package io.kmirrord.daemon.sync.groups;
  * @param text for operators: what is wrong, what to do
  */
 public record CommitRefusal(boolean hasMembers, String text) {
-    public static final CommitRefusal MEMBERS = new CommitRefusal(true, "it has members at the destination by now");
+    public static final CommitRefusal MEMBERS = new CommitRefusal(true, "it now has active members on the destination");
 
     /** The commit was refused for another reason than active members. */
     public static CommitRefusal because(String text) {

@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.groups.GroupPlan.Outcome;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.GroupOffset.Reason;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordValue.Skipped;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +44,7 @@ final class GroupPlanner {
                 "group",
                 shown(pair.group()),
                 Reason.GROUP_ACTIVE.name(),
-                "has members at the destination, who commit their own offsets");
+                "has active members on the destination, which commit their own offsets");
     }
 
     void ahead(Pair pair) {
@@ -51,7 +52,8 @@ final class GroupPlanner {
                 "group",
                 shown(pair.group()) + " in " + pair.partition(),
                 Reason.LOCAL_AHEAD.name(),
-                "is ahead of what the copy has of the source's: it stays until that goes beyond it, or is seen to go back");
+                "is ahead of the replicated source offset: it is kept until the source offset passes it or is"
+                        + " rewound");
     }
 
     void aheadOfCopy(Pair pair, long records) {
@@ -59,7 +61,7 @@ final class GroupPlanner {
                 "group",
                 shown(pair.group()) + " in " + pair.partition(),
                 "AHEAD_OF_COPY",
-                "has read " + records + " records at the source that are not here yet");
+                "has consumed " + Plural.of(records, "record") + " on the source beyond what has been replicated");
     }
 
     void notMirroring(TopicPartition partition, @Nullable StateName state) {
@@ -73,7 +75,7 @@ final class GroupPlanner {
                 "group",
                 shown(group),
                 "OTHER_KIND",
-                "is a group of another type at the destination; rename one of the two");
+                "is a group of another type on the destination; rename one of the two groups");
     }
 
     void logMoved(TopicPartition partition) {
@@ -82,8 +84,8 @@ final class GroupPlanner {
                 "partition",
                 partition.toString(),
                 Reason.LOG_MOVED.name(),
-                "its log began above its end when it was checked, as just after a restart of its mirroring: its groups"
-                        + " wait for the next round");
+                "its log start offset was above its end offset when checked, as happens just after mirroring"
+                        + " restarts: its groups wait for the next sync");
     }
 
     void logUnread(TopicPartition partition, String why) {
@@ -92,7 +94,8 @@ final class GroupPlanner {
                 "partition",
                 partition.toString(),
                 "LOG_UNREADABLE",
-                "its groups wait, as it cannot be read at the destination where its log begins and ends: " + why);
+                "its groups are not synced yet, because its log start and end offsets cannot be read on the"
+                        + " destination: " + why);
     }
 
     void sourceUnread(TopicPartition partition, String why) {
@@ -101,11 +104,12 @@ final class GroupPlanner {
                 "partition",
                 partition.toString(),
                 "SOURCE_LOG_UNREADABLE",
-                "its groups wait, as the source does not report its records below the copy's log start: " + why);
+                "its groups are not synced yet, because the source does not report its records below the"
+                        + " destination's log start offset: " + why);
     }
 
     void unreadable(String group, String where, String why) {
-        skip("group", shown(group), "UNREADABLE", "its offsets cannot be read at " + where + ": " + why);
+        skip("group", shown(group), "UNREADABLE", "its offsets cannot be read on " + where + ": " + why);
     }
 
     void unlisted(String where, String why) {
@@ -121,7 +125,7 @@ final class GroupPlanner {
                 "topic",
                 topic,
                 Reason.NOT_MIRRORING.name(),
-                "group offsets are skipped where partitions are " + String.join(", ", states)));
+                "group offsets are not synced for partitions that are " + String.join(", ", states)));
         return new GroupPlan(commits, outcomes, List.copyOf(skipped.values()), undecided);
     }
 }

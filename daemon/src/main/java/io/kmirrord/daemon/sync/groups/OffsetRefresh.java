@@ -71,7 +71,7 @@ final class OffsetRefresh {
         } catch (RuntimeException e) {
             dueMs = nowMs + AGAIN.toMillis();
             LOG.warn(
-                    "mirror {}: offsets of groups could not be committed again, so that they last; tries again: {}",
+                    "mirror {}: failed to recommit group offsets to keep them from expiring; retrying: {}",
                     parts.state().mirror(),
                     Problems.text(e instanceof NoAnswerException failed ? failed.reason() : e));
         }

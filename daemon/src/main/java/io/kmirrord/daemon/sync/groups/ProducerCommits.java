@@ -160,8 +160,8 @@ public final class ProducerCommits implements GroupCommits {
             return CommitRefusal.MEMBERS;
         } catch (GroupAuthorizationException | TopicAuthorizationException e) {
             producer.abortTransaction();
-            return CommitRefusal.because("the daemons' principal may not commit for it: " + e.getMessage()
-                    + "; grant it Read on the group and on the topic");
+            return CommitRefusal.because("the daemons' principal is not authorized to commit its offsets: "
+                    + e.getMessage() + "; grant it Read on the group and on the topic");
         }
         producer.commitTransaction();
         return null;

@@ -67,12 +67,12 @@ public final class ShareCommits implements GroupCommits {
 
     private static String text(Throwable problem) {
         if (problem instanceof GroupAuthorizationException || problem instanceof TopicAuthorizationException) {
-            return "the daemons' principal may not set its start: " + problem.getMessage()
+            return "the daemons' principal is not authorized to set its start offsets: " + problem.getMessage()
                     + "; grant it Read on the group and on the topic";
         }
         if (problem instanceof UnsupportedVersionException) {
-            return "the destination has no share groups: upgrade its brokers to 4.2 or later, and its feature"
-                    + " share.version to 1";
+            return "the destination does not support share groups: upgrade its brokers to 4.2 or later and its"
+                    + " share.version feature to 1";
         }
         return Problems.text(problem);
     }

@@ -123,7 +123,7 @@ public final class StopSettling {
         }
 
         private void run() {
-            String problem = "no answer yet";
+            String problem = "no response yet";
             while (leftNanos() > 0) {
                 try {
                     attempt();
@@ -135,8 +135,8 @@ public final class StopSettling {
                 LockSupport.parkNanos(Math.min(AGAIN_NANOS, leftNanos()));
             }
             LOG.warn(
-                    "mirror {}: offsets of {} in {} partitions were not settled in {} s, and these open all the same: {}."
-                            + " Compare the offsets of groups with the ends of {}",
+                    "mirror {}: offsets of {} (partitions: {}) were not finalized within {} s; the partitions"
+                            + " become writable anyway: {}. Compare the group offsets with the log end offsets of {}",
                     mirror,
                     type.subject(),
                     partitions.size(),
@@ -162,11 +162,11 @@ public final class StopSettling {
                 found = check();
                 Map<String, CommitRefusal> refused = await(holder.commit(found.commits()));
                 if (!refused.isEmpty()) {
-                    LOG.warn("mirror {}: offsets of groups stay outside of the log: {}", mirror, refused);
+                    LOG.warn("mirror {}: group offsets remain outside the log's offset range: {}", mirror, refused);
                 }
             }
             if (!found.unseen().isEmpty()) {
-                throw new NoAnswerException("not all could be read: " + String.join("; ", found.unseen()));
+                throw new NoAnswerException("some offsets could not be read: " + String.join("; ", found.unseen()));
             }
         }
 

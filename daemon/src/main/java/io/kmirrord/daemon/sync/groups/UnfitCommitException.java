@@ -9,6 +9,6 @@ public final class UnfitCommitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public UnfitCommitException(String group, String why) {
-        super("offsets of group '" + group + "' are not accepted: " + why);
+        super("offsets of group '" + group + "' were rejected: " + why);
     }
 }

@@ -24,8 +24,8 @@ final class UnfitCommits {
 
     private static final Map<Errors, String> ADVICE = Map.of(
             Errors.TOPIC_AUTHORIZATION_FAILED, "grant the daemons' principal Read on the topic",
-            Errors.OFFSET_METADATA_TOO_LARGE, "raise offset.metadata.max.bytes of the brokers here",
-            Errors.INVALID_GROUP_ID, "a group without a name cannot be followed: delete its offsets at the source");
+            Errors.OFFSET_METADATA_TOO_LARGE, "raise offset.metadata.max.bytes on the destination brokers",
+            Errors.INVALID_GROUP_ID, "a group with an empty id cannot be synced: delete its offsets on the source");
 
     /** @param group null: all groups */
     private record Part(@Nullable String group, String topic) {}
@@ -88,8 +88,8 @@ final class UnfitCommits {
         reasons.forEach((group, topics) -> refusals.put(
                 group,
                 CommitRefusal.because(topics.entrySet().stream()
-                        .map(topic -> "its offsets in " + topic.getKey() + " are not accepted here: " + topic.getValue()
-                                + advice(topic.getValue()))
+                        .map(topic -> "its offsets in " + topic.getKey() + " were rejected by the destination: "
+                                + topic.getValue() + advice(topic.getValue()))
                         .collect(Collectors.joining(". ")))));
         return refusals;
     }

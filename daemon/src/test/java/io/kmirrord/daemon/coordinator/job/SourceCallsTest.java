@@ -56,7 +56,7 @@ final class SourceCallsTest {
         mirror("source");
         admin.clusterId("another");
         assertThatThrownBy(this::source)
-                .hasMessageContaining("cluster another answered as the source of mirror 'm'; accepted: source");
+                .hasMessageContaining("the source of mirror 'm' reports cluster id another; expected: source");
         assertThat(admin.forgotten()).isOne();
     }
 

@@ -168,7 +168,7 @@ final class DiffJobTest {
         assertThat(compare("acls").unread())
                 .extracting(Unread::side, Unread::remedy)
                 .containsExactly(
-                        tuple(Side.SOURCE, "grant DESCRIBE on CLUSTER to the mirror's principal at the source"));
+                        tuple(Side.SOURCE, "grant DESCRIBE on CLUSTER to the mirror's principal on the source"));
     }
 
     @Test
@@ -227,15 +227,15 @@ final class DiffJobTest {
                         tuple(
                                 "configs",
                                 Side.SOURCE,
-                                "grant DESCRIBE_CONFIGS on the topics to the mirror's principal at the source"),
+                                "grant DESCRIBE_CONFIGS on the topics to the mirror's principal on the source"),
                         tuple(
                                 "groups",
                                 Side.SOURCE,
-                                "grant DESCRIBE on the groups and their topics to the mirror's principal at the source"),
+                                "grant DESCRIBE on the groups and their topics to the mirror's principal on the source"),
                         tuple(
                                 "quotas",
                                 Side.SOURCE,
-                                "grant DESCRIBE_CONFIGS on CLUSTER to the mirror's principal at the source"),
+                                "grant DESCRIBE_CONFIGS on CLUSTER to the mirror's principal on the source"),
                         tuple("users", Side.DESTINATION, "grant DESCRIBE on CLUSTER to the daemons' principal"));
         assertThat(names(answer, Subject.TOPICS)).containsExactly("a");
     }
@@ -247,7 +247,7 @@ final class DiffJobTest {
         DiffAnswer patterns = compare("topics", "groups");
         assertThat(patterns.unread()).singleElement().satisfies(one -> {
             assertThat(one.subject()).isEqualTo("groups");
-            assertThat(one.text()).contains("settings of the mirror cannot be used", "'('");
+            assertThat(one.text()).contains("the mirror's settings are invalid", "'('");
             assertThat(one.remedy()).contains("mirrorctl config m");
         });
         assertThat(names(patterns, Subject.TOPICS)).containsExactly("a");
@@ -268,8 +268,10 @@ final class DiffJobTest {
         assertThat(answer.unread())
                 .extracting(Unread::text)
                 .containsExactly(
-                        "cannot be read at the source: its release does not know the question, which Kafka answers since 2.6",
-                        "cannot be read at the source: its release does not know the question, which Kafka answers since 2.7, and with KRaft since 3.5");
+                        "cannot be read on the source: its Kafka version does not support the request, which requires"
+                                + " Kafka 2.6",
+                        "cannot be read on the source: its Kafka version does not support the request, which requires"
+                                + " Kafka 2.7, or 3.5 with KRaft");
     }
 
     @Test
@@ -280,7 +282,7 @@ final class DiffJobTest {
         DiffAnswer answer = new DiffCodec().decode(outcome.details());
         assertThat(answer.unread()).singleElement().satisfies(one -> {
             assertThat(one.subject()).isEqualTo("users");
-            assertThat(one.text()).isEqualTo("cannot be read at the source: no answer in time");
+            assertThat(one.text()).isEqualTo("cannot be read on the source: the request timed out");
         });
         assertThat(names(answer, Subject.USERS)).isEmpty();
     }

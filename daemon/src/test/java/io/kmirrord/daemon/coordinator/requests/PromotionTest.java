@@ -71,7 +71,7 @@ final class PromotionTest {
         source.fake().commit("g", A0, new CommittedOffset(80, 3, ""));
         RecordValue.Outcome outcome = promote("p1", 600_000);
         assertThat(outcome.done()).as(outcome.message()).isTrue();
-        assertThat(outcome.message()).startsWith("2 partitions have all");
+        assertThat(outcome.message()).startsWith("2 partitions have caught up with");
         assertThat(site.groups.committed("g", A0)).isEqualTo(new CommittedOffset(80, 3, ""));
     }
 
@@ -80,7 +80,7 @@ final class PromotionTest {
         site.source.topic("a", A, 3, 7, 7);
         RecordValue.Outcome outcome = promoteInLittleTime("p1");
         assertThat(outcome.done()).isFalse();
-        assertThat(outcome.message()).contains("the source has partitions that are not here yet: [a-2]");
+        assertThat(outcome.message()).contains("some source partitions do not exist on the destination yet: [a-2]");
     }
 
     @Test
@@ -120,6 +120,6 @@ final class PromotionTest {
         assertThat(promote("p2", 600_000, "a", "b").details()).containsEntry("code", "NOT_MIRRORED");
         site.states.desired("m", "a", A, 7, 1, Desired.PAUSED);
         assertThat(promote("p3", 600_000, "a").message()).contains("a has the desired state PAUSED");
-        assertThat(promote("p4", 600_000).message()).contains("no topic is mirrored");
+        assertThat(promote("p4", 600_000).message()).contains("no topic is being mirrored");
     }
 }

@@ -72,7 +72,7 @@ final class ChosenStartsTest {
         site.destination.topic("a", new UUID(1, 'a'), 2);
         RecordValue.Outcome refused = start("s1", TIME, "a");
         assertThat(refused.done()).isFalse();
-        assertThat(refused.message()).contains("'a' exists at the destination", "start it without --from");
+        assertThat(refused.message()).contains("'a' exists on the destination", "start it without --from");
     }
 
     /** Discovery would copy a topic that was left out, with its history. */
@@ -82,7 +82,7 @@ final class ChosenStartsTest {
         RecordValue.Outcome refused = start("s1", TIME, "a", "b");
         assertThat(refused.done()).isFalse();
         assertThat(refused.message())
-                .startsWith("a: compacted topics are copied whole")
+                .startsWith("a: compacted topics must be replicated in full")
                 .contains("--exclude");
         boolean started = site.topic.ask(view -> view.desired("m", "b").isPresent());
         assertThat(started).isFalse();
@@ -95,6 +95,6 @@ final class ChosenStartsTest {
         site.source.admin().fake().noLog(new TopicPartition("a", 0));
         RecordValue.Outcome refused = start("s1", StartRequest.LATEST, "a");
         assertThat(refused.done()).isFalse();
-        assertThat(refused.message()).contains("does not say where to begin in a-0: no leader");
+        assertThat(refused.message()).contains("cannot determine the start offset of a-0 on the source: no leader");
     }
 }

@@ -134,7 +134,7 @@ final class ClaimsTest {
         heard();
         RecordValue.Outcome outcome = askToStartB();
         assertThat(outcome.done()).isFalse();
-        assertThat(outcome.message()).contains("mirror 'n' has it");
+        assertThat(outcome.message()).contains("it belongs to mirror 'n'");
         assertThat(site.bridge.requests(Request.ReserveProducerIds.class)).hasSize(1);
         assertThat(desired("m", "b")).isFalse();
         assertThat(retries()).isZero();
@@ -154,7 +154,7 @@ final class ClaimsTest {
         heard();
         RecordValue.Outcome outcome = askToStartB();
         assertThat(outcome.done()).isFalse();
-        assertThat(outcome.message()).contains("withdrawn by a stop");
+        assertThat(outcome.message()).contains("cancelled by a stop");
         assertThat(desired("m", "b")).isFalse();
         assertThat(retries()).isZero();
     }

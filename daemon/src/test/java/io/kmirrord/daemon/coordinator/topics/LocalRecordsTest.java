@@ -80,7 +80,7 @@ final class LocalRecordsTest {
         site.destination.write("a", 0, 1_200);
         RecordValue.Outcome refused = ask("s1", start(0));
         assertThat(refused.done()).isFalse();
-        assertThat(refused.message()).contains("200 records in 1 partitions", "--confirm-loss 200");
+        assertThat(refused.message()).contains("200 records in 1 partition written", "--confirm-loss 200");
         assertThat(refused.details())
                 .containsEntry("code", "LOCAL_RECORDS")
                 .containsEntry("would cut a-0", "200 records, about 2000 bytes, newest 1970-01-01T00:00:01Z");
@@ -110,7 +110,8 @@ final class LocalRecordsTest {
     @Test
     void aPreviewStartsNothingWhereNothingWouldBeCut() {
         RecordValue.Outcome shown = ask("s1", new RecordValue.StartPreview(start(0), site.clock.get() + 60_000));
-        assertThat(shown.message()).isEqualTo("would start a; nothing that was written here is cut");
+        assertThat(shown.message())
+                .isEqualTo("would start a; no records written on the destination would be truncated");
         assertThat(isStarted()).isFalse();
         assertThat(ask("s2", start(0)).done()).isTrue();
     }

@@ -121,8 +121,8 @@ final class StartPlanTest {
 
     @Test
     void whatIsNotThereOrInternalOrExcludedIsRefusedByName() {
-        refused(Refusal.Code.NO_TOPIC, "'nosuch' is not at the source", 5, "nosuch");
-        refused(Refusal.Code.NO_TOPIC, "'nosuch' is not at the source", 5, "a", "nosuch");
+        refused(Refusal.Code.NO_TOPIC, "'nosuch' does not exist on the source", 5, "nosuch");
+        refused(Refusal.Code.NO_TOPIC, "'nosuch' does not exist on the source", 5, "a", "nosuch");
         refused(Refusal.Code.INTERNAL_TOPIC, "'__consumer_offsets' is internal", 5, "__consumer_offsets");
         assertThat(decide(5, List.of("z.*")).plan())
                 .as("a pattern may match later")
@@ -134,8 +134,8 @@ final class StartPlanTest {
     @Test
     void aSecondStartIsRefusedUnlessAPatternAlsoFindsNewOnes() {
         states.desired("m", "a", A, 4, 0, Desired.MIRRORING);
-        refused(Refusal.Code.SECOND_START, "'a' was started before, in generation 4", 5, "a");
-        refused(Refusal.Code.SECOND_START, "'a' was started before", 5, "a", "b");
+        refused(Refusal.Code.SECOND_START, "'a' was already started in generation 4", 5, "a");
+        refused(Refusal.Code.SECOND_START, "'a' was already started", 5, "a", "b");
         StartPlan plan = plan(5, ".*");
         assertThat(names(plan.start())).containsExactly("b");
         assertThat(plan.skipped()).containsExactly("a");
@@ -144,7 +144,7 @@ final class StartPlanTest {
                 .as("new topics are followed from now on")
                 .containsExactly("a", "b");
         states.mirror("m", "source", List.of(".*"), List.of());
-        refused(Refusal.Code.SECOND_START, "2 topics match and were all started before: a,b", 5, ".*");
+        refused(Refusal.Code.SECOND_START, "2 matching topics were already started: a,b", 5, ".*");
     }
 
     /** Returns the topics that start by themselves once a request is granted. */
@@ -174,14 +174,14 @@ final class StartPlanTest {
     @Test
     void aMirrorThatIsStoppedPromisesNobodyToWaitForTopics() {
         states.desired("m", "a", A, 4, 1, Desired.STOPPED);
-        refused(Refusal.Code.NO_TOPIC, "no topic at the source matches [z.*]", 5, "z.*");
+        refused(Refusal.Code.NO_TOPIC, "no topic on the source matches [z.*]", 5, "z.*");
     }
 
     @Test
     void aStoppedTopicStartsAgainInALaterGenerationOnly() {
         states.desired("m", "a", A, 4, 1, Desired.STOPPED);
         assertThat(names(plan(5, "a").start())).containsExactly("a");
-        refused(Refusal.Code.GENERATION_OVERTAKEN, "'a' is in generation 4 by now", 3, "a");
+        refused(Refusal.Code.GENERATION_OVERTAKEN, "'a' is now in generation 4", 3, "a");
     }
 
     @Test
@@ -198,7 +198,7 @@ final class StartPlanTest {
     void aTopicHasOneMirrorAtATime() {
         states.mirror("other", "x", List.of(), List.of());
         states.desired("other", "a", A, 4, 0, Desired.MIRRORING);
-        refused(Refusal.Code.IN_ANOTHER_MIRROR, "mirror 'other' has it", 5, "a");
+        refused(Refusal.Code.IN_ANOTHER_MIRROR, "it belongs to mirror 'other'", 5, "a");
         assertThat(names(plan(5, ".*").start())).containsExactly("b");
         states.desired("other", "a", A, 4, 1, Desired.STOPPED);
         states.state("other", "a", A, 1, 4, StateName.STOPPING);
@@ -210,9 +210,9 @@ final class StartPlanTest {
     @Test
     void anotherTopicOfTheNameOrMorePartitionsAtTheDestinationAreRefused() {
         there("a", OTHER, 2);
-        refused(Refusal.Code.EXISTS_AT_DESTINATION, "Delete or rename it at the destination", 5, "a");
+        refused(Refusal.Code.EXISTS_AT_DESTINATION, "Exclude the topic, or delete it on the destination", 5, "a");
         there("a", A, 3);
-        refused(Refusal.Code.MORE_PARTITIONS_AT_DESTINATION, "3 partitions at the destination and 2", 5, "a");
+        refused(Refusal.Code.MORE_PARTITIONS_AT_DESTINATION, "3 partitions on the destination and 2", 5, "a");
         there("a", A, 1);
         assertThat(names(plan(5, "a").start())).containsExactly("a");
     }
@@ -222,12 +222,12 @@ final class StartPlanTest {
         source.topic("a", A, 3, -1);
         refused(Refusal.Code.NO_LEADER_EPOCH, "reports no leader epoch", 5, "a");
         source.topic("a", A, (1 << 30) - 10);
-        refused(Refusal.Code.EPOCH_LIMIT, "leader epoch 1073741814 at the source; accepted: up to 1006632950", 5, "a");
+        refused(Refusal.Code.EPOCH_LIMIT, "leader epoch 1073741814 on the source; accepted: up to 1006632950", 5, "a");
     }
 
     @Test
     void theClusterOfTheFirstStartIsTheOnlyOne() {
         states.mirror("m", "first", List.of(), List.of());
-        refused(Refusal.Code.SOURCE_OTHER_CLUSTER, "answers as cluster source", 5, "a");
+        refused(Refusal.Code.SOURCE_OTHER_CLUSTER, "reports cluster id source", 5, "a");
     }
 }

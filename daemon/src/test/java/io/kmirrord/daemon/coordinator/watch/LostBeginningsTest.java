@@ -66,7 +66,10 @@ final class LostBeginningsTest {
             assertThat(one.name()).isEqualTo("a-0");
             assertThat(one.reason()).isEqualTo("BEGINNING_LOST");
             assertThat(one.text())
-                    .contains("begins at offset 50 here", "records from 20 on", "mirrorctl start m --topics a");
+                    .contains(
+                            "starts at offset 50 on the destination",
+                            "records from offset 20",
+                            "mirrorctl start m --topics a");
         });
         site.groups.log(LOST, 10, 100);
         assertThat(Poll.until(Duration.ofSeconds(10), () -> reported().isEmpty()))

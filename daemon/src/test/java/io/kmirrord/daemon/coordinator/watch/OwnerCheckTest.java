@@ -66,7 +66,7 @@ final class OwnerCheckTest {
                 .containsExactly(Reason.NO_LEADER);
         List<Unowned> found = check(Map.of(1, SILENT), partition(0, 1));
         assertThat(found).extracting(Unowned::reason).containsExactly(Reason.DAEMON_SILENT);
-        assertThat(found.get(0).text()).contains("node 1 leads it", "silent for 17 s");
+        assertThat(found.get(0).text()).contains("its leader is node 1,", "sent no heartbeat for 17 s");
         NodeHealth unlinked = new NodeHealth(NodeHealth.Kind.NOT_LINKED, 0);
         assertThat(check(Map.of(1, unlinked), partition(0, 1)))
                 .extracting(Unowned::reason)
@@ -171,7 +171,7 @@ final class OwnerCheckTest {
         assertThat(((NodeCheck.Missing) missing).refusal().text())
                 .contains(
                         "2 of 3",
-                        "broker 1 (its daemon has been silent for 20 s)",
+                        "broker 1 (its daemon has sent no heartbeat for 20 s)",
                         "controller 101 (no storage bridge answers)");
         NodeCheck reserved =
                 NodeCheck.of(FakeDestination.nodesOf(Set.of(1, Integer.MAX_VALUE), Set.of()), node -> LIVE);

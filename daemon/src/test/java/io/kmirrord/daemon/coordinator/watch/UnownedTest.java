@@ -20,8 +20,9 @@ final class UnownedTest {
 
         assertThat(Unowned.summary(all))
                 .containsExactly(
-                        "mirror west: orders-0 has no actor: no leader (and 99 more with reason NO_LEADER)",
-                        "mirror west: bills-* has no actor: not created",
-                        "mirror east: logs-3 has no actor: no leader");
+                        "mirror west: orders-0 is not managed by any daemon: no leader (and 99 more with reason"
+                                + " NO_LEADER)",
+                        "mirror west: bills-* is not managed by any daemon: not created",
+                        "mirror east: logs-3 is not managed by any daemon: no leader");
     }
 }

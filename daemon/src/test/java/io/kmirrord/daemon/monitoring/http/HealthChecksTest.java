@@ -81,7 +81,7 @@ final class HealthChecksTest {
                         Map.of()),
                 Duration.ZERO);
         assertThat(HealthChecks.notes(reading))
-                .containsExactly("the source of mirror 'west' has not answered for 95 s");
+                .containsExactly("the source of mirror 'west' has not responded for 95 s");
         assertThat(HealthChecks.readiness(reading)).isEmpty();
     }
 
@@ -111,7 +111,7 @@ final class HealthChecksTest {
             List<QueueProbe> probes = List.of(new QueueProbe("q-moving", moving::post), counted);
             for (int i = 0; i < 3; i++) {
                 assertThat(HealthChecks.liveness(probes, Duration.ofMillis(200)))
-                        .containsExactly("queue q-stuck has not moved for 200 ms");
+                        .containsExactly("queue q-stuck has made no progress for 200 ms");
             }
             assertThat(posted).hasSize(1);
             release.countDown();

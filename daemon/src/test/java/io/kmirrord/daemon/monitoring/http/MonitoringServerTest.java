@@ -73,7 +73,7 @@ final class MonitoringServerTest {
         assertThat(ready.headers().firstValue("Content-Type")).hasValue("application/json");
         assertThat(ready.body())
                 .isEqualTo("{\n  \"problems\" : [ \"bridge \\\"b\\\" away\" ],\n  \"status\" : \"failing\"\n}\n");
-        problems = List.of("queue kmirrord-shard-0 has not moved for 5000 ms");
+        problems = List.of("queue kmirrord-shard-0 has made no progress for 5000 ms");
         assertThat(send(to("/healthz").build()).body()).contains("kmirrord-shard-0");
     }
 
@@ -81,7 +81,7 @@ final class MonitoringServerTest {
     void whatIsNotServedIsRefusedByName() throws IOException, InterruptedException {
         HttpResponse<String> missing = send(to("/admin").build());
         assertThat(missing.statusCode()).isEqualTo(404);
-        assertThat(missing.body()).contains("/admin is no page", "/metrics, /healthz and /readyz");
+        assertThat(missing.body()).contains("/admin was not found", "/metrics, /healthz and /readyz");
         HttpResponse<String> delete = send(to("/metrics").DELETE().build());
         assertThat(delete.statusCode()).isEqualTo(405);
         assertThat(delete.headers().firstValue("Allow")).hasValue("GET, HEAD");
@@ -148,8 +148,8 @@ final class MonitoringServerTest {
         assertThatThrownBy(
                         () -> new MonitoringServer(listen, new MonitoringPages(() -> "", List::of, List::of, List::of)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("http.listen = '" + listen + "' cannot be listened on: Address already in use")
-                .hasMessageContaining("every instance on a host needs a port of its own");
+                .hasMessageContaining("cannot listen on http.listen = '" + listen + "': Address already in use")
+                .hasMessageContaining("each daemon on a host needs its own port");
     }
 
     @Test
@@ -158,7 +158,7 @@ final class MonitoringServerTest {
                         new Endpoint("no-such-host.invalid", 1),
                         new MonitoringPages(() -> "", List::of, List::of, List::of)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("http.listen = 'no-such-host.invalid:1' cannot be listened on");
+                .hasMessageContaining("cannot listen on http.listen = 'no-such-host.invalid:1'");
     }
 
     @Test

@@ -60,7 +60,7 @@ final class ServiceNotifierTest {
         assertThat(catchThrowable(
                         () -> new NotifyCommand(script("echo no >&2; exit 1"), WAIT).send(List.of("READY=1"))))
                 .isInstanceOf(IOException.class)
-                .hasMessageEndingWith("ended with 1: no");
+                .hasMessageEndingWith("exited with code 1: no");
     }
 
     @Test
@@ -69,7 +69,7 @@ final class ServiceNotifierTest {
         NotifyCommand command = new NotifyCommand(program, Duration.ofMillis(300));
         assertThat(catchThrowable(() -> command.send(List.of("READY=1"))))
                 .isInstanceOf(IOException.class)
-                .hasMessage(program + " did not end within 300 ms");
+                .hasMessage(program + " did not exit within 300 ms");
     }
 
     private Path script(String body) throws IOException {
@@ -118,8 +118,9 @@ final class ServiceNotifierTest {
             try (NotifySocket socket = new NotifySocket(path);
                     ServiceNotifier notifier =
                             notifier(Map.of("NOTIFY_SOCKET", path.toString(), "WATCHDOG_USEC", "200000"))) {
-                notifier.ready(() ->
-                        checks.incrementAndGet() <= healthyChecks.get() ? List.of() : List.of("queue q has not moved"));
+                notifier.ready(() -> checks.incrementAndGet() <= healthyChecks.get()
+                        ? List.of()
+                        : List.of("queue q has made no progress"));
                 assertThat(Poll.until(WAIT, () -> checks.get() >= 6)).isTrue();
                 assertThat(socket.count("WATCHDOG=1")).isEqualTo(3);
             }

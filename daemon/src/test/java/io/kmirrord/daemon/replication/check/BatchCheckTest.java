@@ -124,7 +124,7 @@ final class BatchCheckTest {
                 .hasValueSatisfying(problem -> assertThat(problem)
                         .startsWith("batch at offset 100: a broker would need more than 1048576 bytes of memory"));
         assertThat(content(batch(type, 1, 0, varints(12, 0, 0, 0, -1, -1, 1 << 30, 0, 0, 0, 0))))
-                .hasValueSatisfying(problem -> assertThat(problem).contains("counts 1073741824 headers in"));
+                .hasValueSatisfying(problem -> assertThat(problem).contains("declares 1073741824 headers in"));
     }
 
     @ParameterizedTest
@@ -153,7 +153,7 @@ final class BatchCheckTest {
         byte[] raw = {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7, 0, 0, 0};
         assertThat(content(raw(2, 1, ByteBuffer.wrap(raw))))
                 .hasValueSatisfying(problem ->
-                        assertThat(problem).contains("8 bytes that says to be 2147483647 when decompressed"));
+                        assertThat(problem).contains("8 bytes that declares a decompressed size of 2147483647"));
         ByteBuffer framed = ByteBuffer.allocate(32)
                 .put(new byte[] {-126, 'S', 'N', 'A', 'P', 'P', 'Y', 0})
                 .putInt(1)
@@ -193,12 +193,12 @@ final class BatchCheckTest {
         byte[] unknown = good.clone();
         unknown[HEADER_BYTES + 8] = 77;
         assertThat(control(unknown))
-                .hasValueSatisfying(problem -> assertThat(problem).contains("no end of a"));
+                .hasValueSatisfying(problem -> assertThat(problem).contains("invalid transaction marker"));
         byte[] compressed = good.clone();
         compressed[ATTRIBUTES + 1] |= 4;
         assertThat(control(compressed)).hasValue("control batch at offset 0: it is compressed");
         assertThat(control(raw(CONTROL, 1, ByteBuffer.allocate(2_000))))
-                .hasValueSatisfying(problem -> assertThat(problem).contains("2061 bytes with 1 records"));
+                .hasValueSatisfying(problem -> assertThat(problem).contains("2061 bytes with 1 record"));
         assertThat(control(raw(CONTROL, 1 << 30, ByteBuffer.allocate(20))))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("1073741824 records"));
         for (byte[] content : List.of(

@@ -286,7 +286,7 @@ final class AclPlanTest {
             assertThat(plan.skipped()).singleElement().satisfies(one -> {
                 assertThat(one.reason()).isEqualTo("DENY_DAEMONS");
                 assertThat(one.name()).isEqualTo("DENY WRITE on topic * for User:kmirrord from 10.0.0.1");
-                assertThat(one.text()).contains("may shut out the daemons here", "acls.exclude");
+                assertThat(one.text()).contains("could lock out the daemons on the destination", "acls.exclude");
             });
         }
         for (AclBinding right : List.of(

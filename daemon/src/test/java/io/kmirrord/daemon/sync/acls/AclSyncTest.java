@@ -177,8 +177,9 @@ final class AclSyncTest {
         assertThat(skipped)
                 .extracting(Skipped::text)
                 .containsExactly(
-                        "was not added here: no such principal",
-                        "1 changes that give rights wait until those that take rights are made, see the others");
+                        "was not added on the destination: no such principal",
+                        "1 change that grants permissions is postponed until the changes that revoke permissions"
+                                + " succeed; see the other ACL entries");
         assertThat(skipped.get(0).name()).isEqualTo("DENY READ on topic orders-a for User:app");
         source.take(deny);
         assertThat(round()).isEmpty();
@@ -238,7 +239,7 @@ final class AclSyncTest {
         here.refuse(none);
         skipped = round();
         assertThat(reasons(skipped)).containsExactly("NO_AUTHORIZER");
-        assertThat(skipped.get(0).text()).startsWith("this cluster has no authorizer");
+        assertThat(skipped.get(0).text()).startsWith("the destination has no authorizer");
         assertThat(AclRecords.acls(memory(MIRROR))).containsExactly(A);
     }
 
@@ -249,7 +250,8 @@ final class AclSyncTest {
         source.refuse(DENIED);
         List<Skipped> skipped = round();
         assertThat(reasons(skipped)).containsExactly("SOURCE_UNAUTHORIZED");
-        assertThat(skipped.get(0).text()).contains("grant DESCRIBE on the cluster to the mirror's principal there");
+        assertThat(skipped.get(0).text())
+                .contains("grant DESCRIBE on the cluster to the mirror's principal on the source");
         assertThat(reported(1)).isEqualTo(Map.of("SOURCE_UNAUTHORIZED", 1));
         here.refuse(DENIED);
         skipped = round();
@@ -314,7 +316,7 @@ final class AclSyncTest {
         FakeAcls elsewhere = new FakeAcls("another");
         AclSync misled = sync(MIRROR, 1, elsewhere);
         assertThatThrownBy(() -> round(misled))
-                .hasMessageContaining("cluster another answered as the source of mirror 'm'; accepted: source");
+                .hasMessageContaining("the source of mirror 'm' reports cluster id another; expected: source");
         assertThat(reported(1)).isEqualTo(Map.of("ROUND_FAILED", 1));
         source.take(A);
         source.fail(new IllegalStateException("no answer"));

@@ -51,11 +51,11 @@ final class AclUsersTest {
         assertThat(AclUsers.notes(WANTED, users("a"), DENIED))
                 .extracting(Skipped::text)
                 .containsExactly(
-                        "the users here cannot be read: no; grant DESCRIBE on the cluster to the daemons' principal,"
-                                + " or unknown principals are not reported");
+                        "the destination's users cannot be read: no; grant DESCRIBE on the cluster to the daemons'"
+                                + " principal, or unknown principals are not reported");
         assertThat(AclUsers.notes(WANTED, DENIED, users("a")).get(0).text())
-                .contains("the users of the source cannot be read")
-                .contains("the mirror's principal there");
+                .contains("the source's users cannot be read")
+                .contains("the mirror's principal on the source");
         assertThat(told(users("a"), UNSUPPORTED)).isEmpty();
     }
 }

@@ -176,7 +176,7 @@ final class ConfigPlanTest {
         refused = Map.of("segment.bytes", new RefusedValue("14", "at least 1048576", NOW));
         assertThat(plan().change().isEmpty()).isTrue();
         assertThat(reasons(plan())).containsExactly("INVALID_VALUE");
-        assertThat(plan().skipped().get(0).text()).contains("cannot become 14 here: at least 1048576");
+        assertThat(plan().skipped().get(0).text()).contains("cannot be set to 14 on the destination: at least 1048576");
         source = Map.of("segment.bytes", "1048576");
         assertThat(plan().change().set()).isEqualTo(source);
     }
@@ -194,7 +194,8 @@ final class ConfigPlanTest {
         assertThat(first.memory().shrinks()).isEqualTo(Map.of("retention.ms", new Shrink("1000", NOW)));
         assertThat(first.skipped()).singleElement().satisfies(one -> {
             assertThat(one.reason()).isEqualTo("SHRINK_DELAYED");
-            assertThat(one.text()).contains("is 1000 at the source, 604800000 here", "applied at 1970-04-12T00:00:00Z");
+            assertThat(one.text())
+                    .contains("is 1000 on the source, 604800000 on the destination", "applied at 1970-04-12T00:00:00Z");
         });
         now = NOW + DAY - 1;
         // A new coordinator knows only what was recorded.
@@ -327,8 +328,10 @@ final class ConfigPlanTest {
         assertThat(first.change().set()).isEqualTo(Map.of("segment.bytes", "1048576"));
         assertThat(first.skipped())
                 .singleElement()
-                .satisfies(one ->
-                        assertThat(one.text()).contains("is compact at the source, delete here: less would be kept"));
+                .satisfies(
+                        one -> assertThat(one.text())
+                                .contains(
+                                        "is compact on the source, delete on the destination: the change would retain less data"));
         source = Map.of("cleanup.policy", "delete", "segment.bytes", "1048576");
         assertThat(carriedOut().memory().shrinks()).isEmpty();
         now = NOW + 3 * DAY;

@@ -161,7 +161,7 @@ final class ConfigSyncTest {
         List<Skipped> skipped = round();
         assertThat(here.altered()).isEmpty();
         assertThat(reasons(skipped)).as("the last one it has, too").containsExactly("a OTHER_MIRROR");
-        assertThat(skipped.get(0).text()).contains("mirror 'other' has been given the topic later");
+        assertThat(skipped.get(0).text()).contains("the topic was later added to mirror 'other'");
         topic.put(
                 new RecordKey.MirrorTopic("other", "a", GENERATION + 1, 1, "op"),
                 new RecordValue.MirrorTopic(A, Desired.STOPPED, false, false, 0));
@@ -233,7 +233,8 @@ final class ConfigSyncTest {
         source.refuse("a", denied);
         List<Skipped> skipped = round();
         assertThat(reasons(skipped)).containsExactly("a SOURCE_UNAUTHORIZED");
-        assertThat(skipped.get(0).text()).contains("grant DESCRIBE_CONFIGS on the topic to the mirror's principal");
+        assertThat(skipped.get(0).text())
+                .contains("grant DESCRIBE_CONFIGS on the source topic to the mirror's principal");
         assertThat(here.own("b")).containsKey("segment.bytes");
         source.refuse("a", new ConfigRefusal(ConfigRefusal.Kind.INVALID, "UnknownServerException"));
         assertThat(reasons(round())).containsExactly("a UNREADABLE");
@@ -257,11 +258,13 @@ final class ConfigSyncTest {
         List<Skipped> skipped = round();
         assertThat(reasons(skipped)).containsExactly("max.message.bytes INHERITED_LESS", "retention.ms INHERITED_LESS");
         assertThat(skipped.get(0).text())
-                .startsWith("is 10485760 by default at the source, 1048588 here: producers of larger records would be"
-                        + " refused here after a failover, of topics that have no value of their own: a, b;");
+                .startsWith("defaults to 10485760 on the source and 1048588 on the destination: the destination would"
+                        + " reject larger records after a failover. Topics that use the default: a, b;");
         assertThat(skipped.get(1).text())
-                .startsWith("is -1 by default at the source, 604800000 here: less is kept here than at the source")
-                .contains("set topic.config.retention.ms of the mirror");
+                .startsWith(
+                        "defaults to -1 on the source and 604800000 on the destination: the destination retains less"
+                                + " data than the source")
+                .contains("set topic.config.retention.ms on the mirror");
         assertThat(here.altered()).isEmpty();
         int writes = topic.writes().size();
         round();

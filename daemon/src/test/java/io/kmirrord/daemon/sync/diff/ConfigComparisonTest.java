@@ -62,7 +62,7 @@ final class ConfigComparisonTest {
         assertThat(only().name()).isEqualTo("a segment.bytes");
         assertThat(only().kind()).isEqualTo(Kind.ONLY_SOURCE);
         assertThat(only().intended()).isFalse();
-        assertThat(only().note()).isEqualTo("the next round of the sync makes it as at the source");
+        assertThat(only().note()).isEqualTo("the next sync applies the source's value");
         followed = false;
         assertThat(only().note()).contains("not synced while no partition");
         reported = Map.of("a segment.bytes", "INVALID_VALUE: too small");
@@ -81,9 +81,9 @@ final class ConfigComparisonTest {
         assertThat(differences())
                 .extracting(Difference::note)
                 .containsExactly(
-                        "not taken over: topic.properties.exclude",
-                        "never taken over from a source",
-                        "set here and never taken over from the source");
+                        "not synced: topic.properties.exclude",
+                        "never synced from a source",
+                        "set on the destination and never synced from the source");
         assertThat(differences()).allMatch(Difference::intended);
         overrides = Map.of("segment.bytes", "1048576");
         source = Map.of();
@@ -99,7 +99,7 @@ final class ConfigComparisonTest {
         source = Map.of("retention.ms", "1000");
         here = Map.of("retention.ms", "9000");
         taken = here;
-        assertThat(only().note()).startsWith("SHRINK_DELAYED: is 1000 at the source, 9000 here");
+        assertThat(only().note()).startsWith("SHRINK_DELAYED: is 1000 on the source, 9000 on the destination");
         assertThat(only().intended()).isTrue();
         source = Map.of("new.key", "1");
         here = Map.of();
@@ -130,7 +130,7 @@ final class ConfigComparisonTest {
             assertThat(one.kind()).isEqualTo(Kind.DIFFERS);
             assertThat(one.source()).isEqualTo("-1");
             assertThat(one.destination()).isEqualTo("604800000");
-            assertThat(one.note()).startsWith("INHERITED_LESS: less is kept here than at the source; ");
+            assertThat(one.note()).startsWith("INHERITED_LESS: the destination retains less data than the source; ");
             assertThat(one.intended()).isFalse();
         });
     }

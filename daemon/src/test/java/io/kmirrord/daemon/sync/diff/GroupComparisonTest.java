@@ -61,7 +61,7 @@ final class GroupComparisonTest {
         assertThat(only().intended()).isTrue();
 
         syncing = false;
-        assertThat(only().note()).startsWith("behind by 10; no round of the sync of groups has ended lately");
+        assertThat(only().note()).startsWith("behind by 10; no group offset sync has completed recently");
         assertThat(only().intended()).isFalse();
         syncing = true;
 
@@ -73,7 +73,8 @@ final class GroupComparisonTest {
         reported = Map.of();
 
         kinds.put("g", GroupList.Kind.ACTIVE);
-        assertThat(only().note()).isEqualTo("behind by 10; has members here, who commit their own offsets");
+        assertThat(only().note())
+                .isEqualTo("behind by 10; has active members on the destination, which commit their own offsets");
         assertThat(only().intended()).isFalse();
         kinds.put("g", GroupList.Kind.EMPTY);
 
@@ -86,7 +87,8 @@ final class GroupComparisonTest {
     void aGroupThatIsAheadOrOnOneSideOnlyNeedsALook() {
         source.put("g", at(40));
         here.put("g", at(50));
-        assertThat(only().note()).isEqualTo("ahead by 10; the sync leaves it until the source goes back itself");
+        assertThat(only().note())
+                .isEqualTo("ahead by 10; the sync does not rewind it unless the offset is rewound on the source");
         here.clear();
         assertThat(only().kind()).isEqualTo(Kind.ONLY_SOURCE);
         here.put("g", at(50));
@@ -94,7 +96,7 @@ final class GroupComparisonTest {
         assertThat(only().kind()).isEqualTo(Kind.ONLY_DESTINATION);
         assertThat(only().intended()).isFalse();
         kinds.put("g", GroupList.Kind.OTHER);
-        assertThat(only().note()).contains("no consumer group here");
+        assertThat(only().note()).contains("not a consumer group on the destination");
     }
 
     @Test

@@ -47,10 +47,10 @@ final class TopicComparisonTest {
         assertThat(only().source()).isEqualTo("3 partitions");
         assertThat(only().destination()).isNull();
         assertThat(only().note()).startsWith("not started");
-        elsewhere.put("a", "mirror 'east' has it, desired state MIRRORING");
-        assertThat(only().note()).isEqualTo("mirror 'east' has it, desired state MIRRORING");
+        elsewhere.put("a", "it belongs to mirror 'east', desired state MIRRORING");
+        assertThat(only().note()).isEqualTo("it belongs to mirror 'east', desired state MIRRORING");
         desiredStates.put("a", Desired.PAUSED);
-        assertThat(only().note()).startsWith("desired state PAUSED, not created here yet or deleted here");
+        assertThat(only().note()).startsWith("desired state PAUSED, but not yet created or deleted on the destination");
         assertThat(only().intended()).isFalse();
         desiredStates.put("a", Desired.STOPPED);
         assertThat(only().intended()).isTrue();
@@ -62,9 +62,9 @@ final class TopicComparisonTest {
         desiredStates.put("a", Desired.MIRRORING);
         assertThat(only().kind()).isEqualTo(Kind.ONLY_DESTINATION);
         assertThat(only().destination()).isEqualTo("1 partition");
-        assertThat(only().note()).contains("gone at the source, or the mirror's principal may not describe it");
+        assertThat(only().note()).contains("was deleted on the source, or the mirror's principal lacks DESCRIBE on it");
         unavailable.put("a", "its partitions have no epoch");
-        assertThat(only().note()).isEqualTo("cannot be used at the source: its partitions have no epoch");
+        assertThat(only().note()).isEqualTo("cannot be used on the source: its partitions have no epoch");
         desiredStates.put("a", Desired.STOPPED);
         assertThat(differences()).isEmpty();
     }
@@ -75,7 +75,7 @@ final class TopicComparisonTest {
         here.put("a", new Topic(A, 2));
         desiredStates.put("a", Desired.MIRRORING);
         assertThat(only().kind()).isEqualTo(Kind.DIFFERS);
-        assertThat(only().note()).isEqualTo("the next discovery adds them here");
+        assertThat(only().note()).isEqualTo("the next topic discovery adds them on the destination");
         here.put("a", new Topic(A, 4));
         assertThat(only().note()).startsWith("partitions cannot be removed");
         here.put("a", new Topic(B, 3));
@@ -84,6 +84,6 @@ final class TopicComparisonTest {
         desiredStates.put("a", Desired.STOPPED);
         assertThat(differences()).as("the destination's own by now").isEmpty();
         desiredStates.clear();
-        assertThat(only().note()).startsWith("a topic of this name that the mirror does not mirror");
+        assertThat(only().note()).startsWith("a destination topic with this name that is not part of the mirror");
     }
 }

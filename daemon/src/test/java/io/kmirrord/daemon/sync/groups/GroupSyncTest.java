@@ -64,11 +64,14 @@ final class GroupSyncTest {
         assertThat(round())
                 .extracting(Skipped::name, Skipped::reason, Skipped::text)
                 .containsExactly(
-                        tuple("high in a-0", "AHEAD_OF_COPY", "has read 1 records at the source that are not here yet"),
+                        tuple(
+                                "high in a-0",
+                                "AHEAD_OF_COPY",
+                                "has consumed 1 record on the source beyond what has been replicated"),
                         tuple(
                                 "high in a-1",
                                 "AHEAD_OF_COPY",
-                                "has read 5 records at the source that are not here yet"));
+                                "has consumed 5 records on the source beyond what has been replicated"));
         assertThat(site.here.committed("g", A0)).isEqualTo(new CommittedOffset(50, 3, "note"));
         assertThat(site.here.committed("low", A0)).isEqualTo(at(10, -1));
         assertThat(site.here.committed("high", A0)).isEqualTo(at(100, -1));

@@ -231,9 +231,9 @@ final class FencedTopicIT {
             }
         }
         List<String> lines = Files.readAllLines(cluster.kafka().node(leader).logFile()).stream()
-                .filter(line -> line.contains("flood") && line.contains("refused"))
+                .filter(line -> line.contains("flood") && line.contains("rejected"))
                 .toList();
-        assertThat(lines).singleElement().asString().contains("client 'app-7'").contains("refused 1 writes");
+        assertThat(lines).singleElement().asString().contains("client 'app-7'").contains("rejected 1 write to");
         assertThat(Files.readAllLines(cluster.kafka().node(leader).logFile()))
                 .noneMatch(line -> line.contains("Error processing append operation") && line.contains("flood"));
     }

@@ -174,7 +174,7 @@ final class ReassignedReplicaIT {
 
     private static long emptied(KafkaNode node, MirrorTopic topic) throws IOException {
         try (var lines = Files.lines(node.logFile())) {
-            return lines.filter(line -> line.contains(topic.name() + "-0: this replica joins"))
+            return lines.filter(line -> line.contains(topic.name() + "-0: this replica is joining"))
                     .count();
         }
     }

@@ -120,7 +120,7 @@ final class ClientConnection {
             watchRefusalLogged = true;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "storage bridge refuses WATCH, asking again: {0}: {1}",
+                    "storage bridge rejected WATCH; retrying: {0}: {1}",
                     refused.code(),
                     refused.message());
         }
@@ -156,7 +156,7 @@ final class ClientConnection {
         try {
             return reader.read(channel);
         } catch (BridgeException e) {
-            throw new IOException("the bridge sent what is no frame: " + e.getMessage(), e);
+            throw new IOException("the bridge sent an invalid frame: " + e.getMessage(), e);
         }
     }
 
@@ -164,7 +164,7 @@ final class ClientConnection {
         try {
             return Frames.decodeResponse(frame.header(), frame.body().buffer());
         } catch (BridgeException e) {
-            throw new IOException("the bridge sent an answer that can't be read: " + e.getMessage(), e);
+            throw new IOException("the bridge sent a response that cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -178,7 +178,7 @@ final class ClientConnection {
             return; // its time was up before
         }
         if (!request.isReleased()) {
-            throw new IOException("the bridge answered a request before it was sent whole");
+            throw new IOException("the bridge responded to a request before it was fully sent");
         }
         pending.remove(id);
         request.answer(response);
@@ -196,13 +196,14 @@ final class ClientConnection {
         } else if (id == watchId && response instanceof Response.WatchUpdate update && follower != null) {
             guard(() -> follower.onUpdate(update));
         } else {
-            throw new IOException("the bridge answered " + response.getClass().getSimpleName() + " out of turn");
+            throw new IOException(
+                    "the bridge sent an unexpected " + response.getClass().getSimpleName());
         }
     }
 
     private void expire(long nowNs) throws IOException {
         if (version == 0 && nowNs - helloDeadlineNs > 0) {
-            throw new IOException("no answer to HELLO in " + config.requestTimeout());
+            throw new IOException("no response to HELLO within " + config.requestTimeout());
         }
         List<Long> late = new ArrayList<>();
         pending.forEach((id, request) -> {
@@ -216,11 +217,11 @@ final class ClientConnection {
                 continue;
             }
             if (!request.isReleased() && !writer.remove(id)) {
-                throw new IOException("the bridge did not read a whole request in " + config.requestTimeout());
+                throw new IOException("the bridge did not read a complete request within " + config.requestTimeout());
             }
             pending.remove(id);
-            request.fail(new IOException("no answer to " + Frames.nameOf(request.request) + " in time; whether it was "
-                    + "carried out is not known"));
+            request.fail(new IOException(
+                    "no response to " + Frames.nameOf(request.request) + " in time; its outcome is unknown"));
         }
     }
 

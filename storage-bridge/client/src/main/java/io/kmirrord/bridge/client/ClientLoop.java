@@ -87,7 +87,7 @@ final class ClientLoop implements Runnable {
                 running = turn(opened);
             } catch (Throwable e) {
                 // Also for lack of memory: a dead thread would leave every future open for ever.
-                LOG.log(System.Logger.Level.ERROR, "thread of the bridge client failed, going on", e);
+                LOG.log(System.Logger.Level.ERROR, "the bridge client thread failed; continuing", e);
                 lost(new IOException("the client failed: " + e, e));
                 LockSupport.parkNanos(TICK_NS);
             }
@@ -185,7 +185,7 @@ final class ClientLoop implements Runnable {
             lossLogged = true;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "storage bridge at {0} not connected, trying until it is: {1}",
+                    "storage bridge at {0} not connected; retrying indefinitely: {1}",
                     config.socketPath(),
                     problem.toString());
         }
@@ -204,7 +204,7 @@ final class ClientLoop implements Runnable {
                 opened.close();
             }
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "selector of the bridge client did not close", e);
+            LOG.log(System.Logger.Level.WARNING, "failed to close the selector of the bridge client", e);
         }
     }
 }

@@ -66,8 +66,8 @@ final class PendingRequest<R extends Response> {
             onCompleted.run();
             future.complete(form.cast(response));
         } else {
-            fail(new IOException("the bridge answered " + response.getClass().getSimpleName() + " where "
-                    + form.getSimpleName() + " is due"));
+            fail(new IOException("the bridge responded with "
+                    + response.getClass().getSimpleName() + "; expected: " + form.getSimpleName()));
         }
     }
 

@@ -42,7 +42,7 @@ final class SocketBridgeClient implements BridgeClient {
                             config.maxInFlightBytes(),
                             inFlightBytes.get() + " bytes are in flight and " + bytes
                                     + " are requested; accepted: at most " + config.maxInFlightBytes()
-                                    + "; await an answer first"));
+                                    + "; wait for a response first"));
             return future;
         }
         PendingRequest<R> pending = new PendingRequest<>(

@@ -49,7 +49,8 @@ public final class Frames {
      */
     public static Request decodeRequest(FrameHeader header, ByteBuffer body) throws BridgeException {
         if (header.answer()) {
-            throw new BridgeException(ErrorCode.INVALID_REQUEST, header.type(), "an answer where a request is due");
+            throw new BridgeException(
+                    ErrorCode.INVALID_REQUEST, header.type(), "received a response; expected: a request");
         }
         return decode(REQUESTS, header, body);
     }
@@ -63,7 +64,8 @@ public final class Frames {
     /** Decodes the body of an answer; as {@link #decodeRequest}. */
     public static Response decodeResponse(FrameHeader header, ByteBuffer body) throws BridgeException {
         if (!header.answer()) {
-            throw new BridgeException(ErrorCode.INVALID_REQUEST, header.type(), "a request where an answer is due");
+            throw new BridgeException(
+                    ErrorCode.INVALID_REQUEST, header.type(), "received a request; expected: a response");
         }
         return decode(RESPONSES, header, body);
     }

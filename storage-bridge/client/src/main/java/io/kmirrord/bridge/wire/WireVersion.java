@@ -32,8 +32,8 @@ public final class WireVersion {
             throw new BridgeException(
                     ErrorCode.UNSUPPORTED_VERSION,
                     MAX,
-                    "wire versions " + theirMin + " to " + theirMax + " requested, this side speaks " + MIN + " to "
-                            + MAX + "; upgrade the older of daemon and storage bridge");
+                    "wire versions " + theirMin + " to " + theirMax + " requested, but this side supports " + MIN
+                            + " to " + MAX + "; upgrade the daemon or the storage bridge, whichever is older");
         }
         return version;
     }

@@ -165,7 +165,7 @@ class FramesTest {
     void versionsAreNegotiatedToTheHighestCommonOne() throws Exception {
         assertThat(WireVersion.negotiate(1, 7)).isEqualTo(1);
         assertThatThrownBy(() -> WireVersion.negotiate(2, 7)).hasMessageContaining("2 to 7");
-        assertThatThrownBy(() -> WireVersion.negotiate(0, 0)).hasMessageContaining("speaks 1 to 1");
+        assertThatThrownBy(() -> WireVersion.negotiate(0, 0)).hasMessageContaining("supports 1 to 1");
         assertThatThrownBy(() -> WireVersion.negotiate(2, 1)).isInstanceOf(BridgeException.class);
     }
 }

@@ -21,7 +21,7 @@ public final class BridgeAgent {
         try {
             instrumentation.addTransformer(new NodeTrigger(argument == null ? "" : argument, instrumentation));
         } catch (Throwable t) {
-            System.err.println("kmirrord storage bridge: not started, the JVM goes on without it: " + t);
+            System.err.println("kmirrord storage bridge: not started; the JVM continues without it: " + t);
         }
     }
 }

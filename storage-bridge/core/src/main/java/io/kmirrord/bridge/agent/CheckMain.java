@@ -44,7 +44,8 @@ public final class CheckMain {
         try {
             List<URL> jars = jars(libs);
             if (jars.isEmpty()) {
-                err.println("no jar in " + libs + "; give the folder of the broker's jars, such as /opt/kafka/libs");
+                err.println(
+                        "no jar in " + libs + "; specify the directory of the broker's jars, such as /opt/kafka/libs");
                 return USAGE;
             }
             return print(OwnClasses.check(ClassBytes.ofJars(jars), ""), out);
@@ -56,14 +57,15 @@ public final class CheckMain {
 
     private static void usage(PrintStream err) {
         err.println("usage: java -jar storage-bridge.jar check LIBS_DIR");
-        err.println("  LIBS_DIR  folder of the broker's jars, such as /opt/kafka/libs");
-        err.println("Says whether this storage bridge supports that broker. Exit code 0: yes, 1: no, 2: usage.");
+        err.println("  LIBS_DIR  directory of the broker's jars, such as /opt/kafka/libs");
+        err.println("Reports whether this storage bridge supports that broker. Exit code 0: yes, 1: no, 2: usage"
+                + " error.");
         err.println();
         err.println("usage: java -jar storage-bridge.jar txnindex [--repair] LOG_DIR...");
         err.println("  LOG_DIR   log directory of a broker, such as /var/lib/kafka/data");
         err.println("  --repair  corrects the files; the broker must be stopped");
-        err.println("Lists transaction indexes that show aborted records to read_committed consumers.");
-        err.println("Exit code 0: none is left, 1: there are some, or a file could not be read.");
+        err.println("Lists transaction indexes that expose aborted records to read_committed consumers.");
+        err.println("Exit code 0: none remain, 1: some remain, or a file could not be read.");
     }
 
     private static List<URL> jars(Path libs) throws IOException {

@@ -40,7 +40,7 @@ final class FenceSearch implements Runnable, InvocationHandler {
             Object proxy = Proxy.newProxyInstance(classes, new Class<?>[] {publisher}, this);
             loader.getClass().getMethod("installPublishers", List.class).invoke(loader, List.of(proxy));
         } catch (ReflectiveOperationException | RuntimeException e) {
-            BridgeLog.LOG.error("cannot tell whether the metadata holds fences; reported as if it did", e);
+            BridgeLog.LOG.error("cannot determine whether the metadata contains fences; assuming that it does", e);
         }
     }
 

@@ -100,7 +100,7 @@ final class HookWeaver {
                 boolean loaded,
                 Throwable cause) {
             installation.failed(typeName, cause);
-            BridgeLog.LOG.error("hook in " + typeName + " could not be woven in", cause);
+            BridgeLog.LOG.error("failed to install the hook in " + typeName, cause);
         }
     }
 }

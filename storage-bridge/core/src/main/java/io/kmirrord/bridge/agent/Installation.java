@@ -31,7 +31,7 @@ final class Installation {
     }
 
     void failed(String className, Throwable cause) {
-        weaveProblems.add("hook in " + className + " could not be woven in: " + cause);
+        weaveProblems.add("failed to install the hook in " + className + ": " + cause);
     }
 
     /** Returns why the bridge does not work here; empty if it does. */

@@ -10,8 +10,9 @@ enum KnownFaults {
     EMPTY_TIME_INDEX(
             "4.1.0",
             "4.3.1",
-            "KAFKA-20979: after a clean stop and a power loss this release can delete segments that retention would keep."
-                    + " Upgrade to 4.4.0 or later; mirrorctl describe names mirrored partitions that lost records so");
+            "KAFKA-20979: after a clean shutdown followed by a power loss, this release can delete"
+                    + " segments that retention would keep. Upgrade to 4.4.0 or later; mirrorctl describe lists"
+                    + " mirror partitions that lost records this way");
 
     private final String first;
     private final String last;

@@ -35,7 +35,8 @@ final class NodeServer {
                     + " serves at " + config.socketPath());
         } catch (IOException | RuntimeException e) {
             BridgeLog.LOG.error(
-                    "the storage bridge has no socket: the option '" + argument + "' cannot be used; the fences hold",
+                    "the storage bridge has no socket: the option '" + argument
+                            + "' is invalid; the fences remain in force. Correct the option and restart the node",
                     e);
         }
     }

@@ -54,7 +54,7 @@ final class NodeTrigger implements ClassFileTransformer {
         if (thread.isAlive()) {
             Hooks.abandon();
             BridgeLog.LOG.error("the storage bridge did not start within " + MAX_WAIT_MS
-                    + " ms; the node goes on without it: restart the node to try again");
+                    + " ms; the node continues without it. Restart the node to retry");
         }
     }
 
@@ -62,7 +62,7 @@ final class NodeTrigger implements ClassFileTransformer {
         try {
             Startup.run(argument, instrumentation, loader);
         } catch (Throwable t) {
-            BridgeLog.LOG.error("the storage bridge does not work in this JVM; the node goes on without it", t);
+            BridgeLog.LOG.error("the storage bridge does not work in this JVM; the node continues without it", t);
         }
     }
 }

@@ -38,9 +38,9 @@ final class Startup {
         if (problems.isEmpty()) {
             startLinked(argument, installation);
         } else {
-            BridgeLog.LOG.error(
-                    "broker " + report.brokerVersion() + " is not supported by this bridge: the node goes on, "
-                            + "every operation of the bridge is refused. Missing: " + String.join("; ", problems));
+            BridgeLog.LOG.error("broker " + report.brokerVersion()
+                    + " is not supported by this bridge: the node continues, but the bridge rejects every operation."
+                    + " Install a bridge that supports it. Missing: " + String.join("; ", problems));
             Hooks.install(sharedServer -> startUnsupported(argument, installation, sharedServer));
         }
     }

@@ -56,7 +56,7 @@ final class TransactionIndexCommand {
         try (FileChannel file =
                 FileChannel.open(dir.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (file.tryLock() == null) {
-                throw new IOException("a broker runs on it: stop that first");
+                throw new IOException("a broker is using it: stop the broker first");
             }
             scan(dir);
         }

@@ -94,7 +94,7 @@ final class UnsupportedNode implements HelloState {
         try {
             Object result = method.invoke(target);
             if (result == null) {
-                throw new NoSuchFieldException(method + " answers null");
+                throw new NoSuchFieldException(method + " returned null");
             }
             return result;
         } catch (InvocationTargetException e) {

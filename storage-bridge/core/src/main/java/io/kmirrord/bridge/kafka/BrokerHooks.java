@@ -165,10 +165,15 @@ public final class BrokerHooks implements HookTarget {
             int wrong = TransactionIndexFile.repair(file);
             if (wrong > 0) {
                 LOG.warn(
-                        "{}: repaired {} entries that showed aborted records to read_committed consumers", file, wrong);
+                        "{}: repaired {} entries that exposed aborted records to read_committed consumers",
+                        file,
+                        wrong);
             }
         } catch (IOException e) {
-            LOG.error("{}: cannot be checked, its readers may get records of aborted transactions", file, e);
+            LOG.error(
+                    "{}: cannot be checked; consumers of this partition may receive records of aborted transactions",
+                    file,
+                    e);
         }
     }
 

@@ -49,7 +49,8 @@ public final class BrokerNode implements HelloState {
         ReplicaManager present = replicaManager;
         if (present == null) {
             throw new BridgeException(
-                    ErrorCode.NOT_BROKER, "this node is not a broker, or is still starting; ask the broker itself");
+                    ErrorCode.NOT_BROKER,
+                    "this node is not a broker, or is still starting; send the request to the broker");
         }
         return present;
     }
@@ -69,7 +70,7 @@ public final class BrokerNode implements HelloState {
         if (present == null) {
             throw new BridgeException(
                     ErrorCode.NOT_CONTROLLER,
-                    "this node is not a controller, or is still starting; ask the active controller");
+                    "this node is not a controller, or is still starting; send the request to the active controller");
         }
         return present;
     }

@@ -59,7 +59,7 @@ final class FenceBarrier {
             try {
                 pass.run();
             } catch (RuntimeException e) {
-                LOG.error("a partition could not be brought under its new fence", e);
+                LOG.error("failed to apply a new fence to a partition", e);
             }
         }
     }

@@ -56,7 +56,7 @@ record FenceTable(Map<Uuid, FenceEntry> entries) {
         try {
             return new FenceEntry(text, Fence.parse(text));
         } catch (IllegalArgumentException e) {
-            problems.add("topic " + topicId + " stays fenced, its fence cannot be read: " + e.getMessage());
+            problems.add("topic " + topicId + " stays fenced because its fence cannot be read: " + e.getMessage());
             return new FenceEntry(text, null);
         }
     }

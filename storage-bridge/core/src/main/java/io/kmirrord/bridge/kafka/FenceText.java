@@ -10,17 +10,17 @@ final class FenceText {
     /** Names no command: whoever reads this writes an application, and a failover is not theirs to decide. */
     static String refusal(String topic, FenceEntry fence) {
         return "topic '" + topic + "' is read-only in this cluster: mirror '" + fence.mirror()
-                + "' copies it from another one. Write to that cluster; more in docs/clients.md of kmirrord";
+                + "' replicates it from another cluster. Write to that cluster; see docs/clients.md of kmirrord";
     }
 
     static String moved(String topic, FenceEntry fence) {
         return "topic '" + topic + "' is read-only in this cluster until mirror '" + fence.mirror()
-                + "' is failed over; try again. More in docs/clients.md of kmirrord";
+                + "' is failed over; retry later. See docs/clients.md of kmirrord";
     }
 
     static String delay(String topic, FenceEntry fence) {
         return "mirror '" + fence.mirror() + "' is being stopped and topic '" + topic
-                + "' opens for writes in a moment; try again";
+                + "' will accept writes shortly; retry";
     }
 
     static String swallowed(String topic, FenceEntry fence, Phase phase) {

@@ -22,11 +22,11 @@ import org.slf4j.LoggerFactory;
 final class Gate {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.gate");
 
-    private static final String LATE_WRITE = "a produce request that was under way when the fence came";
+    private static final String LATE_WRITE = "a produce request that was in flight when the fence was applied";
 
     /** Made beforehand, since the gate may fail for want of memory. Clients try again. */
     private final RuntimeException undecided = new NotEnoughReplicasException(
-            "the topic is mirrored, and the storage bridge failed to decide on a write: see the broker's log");
+            "the topic is mirrored, and the storage bridge failed to check a write: see the broker's log");
 
     private final FenceView fences;
     private final ResetKeeper resets;
@@ -57,7 +57,7 @@ final class Gate {
 
     private RuntimeException undecided(UnifiedLog log, Throwable failure) {
         try {
-            LOG.error("{}: refused a write, since the gate failed", log.topicPartition(), failure);
+            LOG.error("{}: rejected a write because the fence check failed", log.topicPartition(), failure);
         } catch (Throwable t) {
             return undecided; // without memory there is no line in the log
         }
@@ -128,13 +128,13 @@ final class Gate {
             resets.ensure(log, leaderEpoch, fence);
             return null;
         } catch (Throwable t) {
-            LOG.error("{}: producers of the mirrored part could not be forgotten", log.topicPartition(), t);
+            LOG.error("{}: failed to remove the producer state of the mirrored records", log.topicPartition(), t);
             if (origin != AppendOrigin.CLIENT) {
                 return null; // a marker matches no batch; refusing it would make its coordinator spin
             }
             return new NotEnoughReplicasException(
                     "topic '" + log.topicPartition().topic()
-                            + "' cannot take writes on this broker: see its log under io.kmirrord.bridge.gate");
+                            + "' cannot accept writes on this broker: see the broker's log, logger io.kmirrord.bridge.gate");
         }
     }
 }

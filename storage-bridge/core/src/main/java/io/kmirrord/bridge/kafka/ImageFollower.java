@@ -60,7 +60,7 @@ final class ImageFollower {
             loader.installPublishers(List.of(new FencePublisher(this))).join();
         } catch (RuntimeException e) {
             node.fences().setStale(true);
-            LOG.error("this controller does not follow the fences", e);
+            LOG.error("this controller is not tracking the fences", e);
         }
     }
 

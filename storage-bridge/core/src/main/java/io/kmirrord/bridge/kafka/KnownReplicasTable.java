@@ -46,7 +46,7 @@ record KnownReplicasTable(Map<Chunk, Value> values) {
         try {
             return new Value(text, KnownReplicasText.parse(text));
         } catch (IllegalArgumentException e) {
-            problems.add("the replicas in " + key + " are not known, and no cut is made that needs to know them: "
+            problems.add("the replicas in " + key + " are unknown, so truncations that depend on them are rejected: "
                     + e.getMessage());
             return new Value(text, Map.of());
         }

@@ -41,8 +41,8 @@ final class RefusalLog {
             window.count = 0;
             window.endsMs = nowMs + WINDOW_MS;
         }
-        return LogText.clean("refused " + count + " writes to topic '" + topic
-                + "' since the last line about it, the last one: " + what
+        return LogText.clean("rejected " + count + (count == 1 ? " write" : " writes") + " to topic '" + topic
+                + "' since the last such line; most recent: " + what
                 + (clientId == null ? "" : " of client '" + clientId + "'") + ": " + reason);
     }
 }

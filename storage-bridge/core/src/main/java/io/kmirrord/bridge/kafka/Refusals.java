@@ -32,7 +32,7 @@ final class Refusals {
             String clientId = line.clientId();
             return clientId != null && clientId.endsWith(MARKER_SENDER);
         } catch (RuntimeException | LinkageError e) {
-            LOG.error("cannot tell who sends a transaction marker", e);
+            LOG.error("cannot identify the sender of a transaction marker", e);
             return false;
         }
     }
@@ -50,7 +50,7 @@ final class Refusals {
                 LOG.info(text);
             }
         } catch (RuntimeException | LinkageError e) {
-            LOG.error("refused a write to topic '{}', from a client that is not known", topic, e);
+            LOG.error("rejected a write to topic '{}' from an unknown client", topic, e);
         }
         return reason;
     }

@@ -84,8 +84,8 @@ final class StaleLogs {
     private void empty(Partition partition, UnifiedLog log, PartitionRegistration registration) {
         TopicPartition name = partition.topicPartition();
         LOG.warn(
-                "{}: this replica joins, and the log that it brings along ([{}, {}), epochs {}) is from before it was "
-                        + "assigned; it is emptied and copied anew from leader {} (leader epoch {})",
+                "{}: this replica is joining with a log ([{}, {}), epochs {}) that predates its assignment;"
+                        + " the log is emptied and replicated from scratch from leader {} (leader epoch {})",
                 name,
                 log.logStartOffset(),
                 log.logEndOffset(),

@@ -50,7 +50,7 @@ final class LinkChecker {
         if (matches == 0) {
             return "no such member";
         }
-        return matches == 1 || member.isConstructor() ? null : matches + " members fit, one was expected";
+        return matches == 1 || member.isConstructor() ? null : matches + " members match; expected: one";
     }
 
     private @Nullable String problem(Reference reference) throws IOException {

@@ -62,7 +62,7 @@ final class Acceptor implements Runnable {
     @Override
     public void run() {
         if (!allowed.unresolved().isEmpty()) {
-            LOG.warn("allowed.users names users that this host does not know (yet): {}", allowed.unresolved());
+            LOG.warn("allowed.users lists users that do not exist on this host (yet): {}", allowed.unresolved());
         }
         while (running) {
             try {
@@ -76,7 +76,7 @@ final class Acceptor implements Runnable {
                 opened.selectedKeys().clear();
                 acceptAll();
             } catch (Throwable e) {
-                limiter.error("accept", "storage bridge: accepting connections failed, going on", e);
+                limiter.error("accept", "storage bridge: accepting connections failed; continuing", e);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
             }
         }
@@ -92,7 +92,7 @@ final class Acceptor implements Runnable {
                 opened.close();
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("socket {} of the storage bridge was not removed: {}", config.socketPath(), e.toString());
+            LOG.warn("failed to remove socket {} of the storage bridge: {}", config.socketPath(), e.toString());
         }
     }
 
@@ -102,7 +102,7 @@ final class Acceptor implements Runnable {
         }
         nextCheckNs = System.nanoTime() + CHECK_NS;
         if (listening != null && !socketFile.stillThere()) {
-            LOG.warn("socket {} vanished; making it again", config.socketPath());
+            LOG.warn("socket {} was removed; recreating it", config.socketPath());
             stopListening();
             opened.selectNow();
         }
@@ -122,7 +122,7 @@ final class Acceptor implements Runnable {
             }
             LOG.info("storage bridge listens on {} for {}", config.socketPath(), allowed.accepted());
         } catch (IOException | RuntimeException e) {
-            limiter.warn("bind", "storage bridge can't listen on " + config.socketPath() + ", trying again: " + e);
+            limiter.warn("bind", "storage bridge cannot listen on " + config.socketPath() + "; retrying: " + e);
         }
     }
 
@@ -173,8 +173,8 @@ final class Acceptor implements Runnable {
 
     /** One small frame always fits into the empty buffer of a new socket. */
     private void turnAway(SocketChannel channel) throws IOException {
-        String message = config.maxConnections() + " connections are open, which is max.connections; try again later";
-        limiter.warn("connections", "storage bridge: connection refused, " + message);
+        String message = "max.connections is reached (" + config.maxConnections() + "); retry later";
+        limiter.warn("connections", "storage bridge: connection rejected: " + message);
         EncodedFrame frame = AnswerEncoder.encode(
                 WireVersion.OF_HELLO,
                 0,

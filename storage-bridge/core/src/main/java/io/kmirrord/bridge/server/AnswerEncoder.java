@@ -19,12 +19,12 @@ final class AnswerEncoder {
             if (frame.remaining() <= maxFrameBytes) {
                 return frame;
             }
-            String message = "answer of " + frame.remaining() + " bytes; accepted: at most max.frame.bytes "
-                    + maxFrameBytes + "; ask for less, or raise it in the settings of the storage bridge";
+            String message = "response of " + frame.remaining() + " bytes; accepted: at most max.frame.bytes "
+                    + maxFrameBytes + "; request less data, or raise that setting of the storage bridge";
             return Frames.encode(
                     version, correlationId, new Response.Refused(ErrorCode.FRAME_TOO_LARGE, maxFrameBytes, message));
         } catch (IllegalArgumentException | ArithmeticException e) {
-            String message = ascii("answer can't be encoded: " + e.getMessage());
+            String message = ascii("the response cannot be encoded: " + e.getMessage());
             return Frames.encode(version, correlationId, new Response.Refused(ErrorCode.INTERNAL, -1, message));
         }
     }

@@ -33,8 +33,9 @@ public final class BridgeServer implements AutoCloseable {
                 this::memoryReleased,
                 () -> limiter.warn(
                         "direct",
-                        "storage bridge: the JVM gives no direct memory for buffer.memory.bytes "
-                                + config.bufferMemoryBytes() + ", requests wait; raise -XX:MaxDirectMemorySize"));
+                        "storage bridge: the JVM has too little direct memory for buffer.memory.bytes "
+                                + config.bufferMemoryBytes()
+                                + ", so requests are waiting; raise -XX:MaxDirectMemorySize"));
         this.dispatcher = new Dispatcher(config, operations, counters, auditLog);
         this.loop = new IoLoop(config, memory, dispatcher, counters);
         this.acceptor = new Acceptor(config, loop, counters);
@@ -56,7 +57,7 @@ public final class BridgeServer implements AutoCloseable {
             server.loopThread.start();
             server.acceptThread.start();
         } catch (OutOfMemoryError e) {
-            LOG.error("storage bridge has no threads and stays out of service", e);
+            LOG.error("storage bridge could not start its threads and is out of service; restart the node to retry", e);
         }
         return server;
     }

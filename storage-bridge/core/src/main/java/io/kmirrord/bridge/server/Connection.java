@@ -285,11 +285,13 @@ final class Connection {
             loop.warn(
                     "slow",
                     "connection of " + user + " (" + client + ") closed: "
-                            + (version == 0 ? "no HELLO" : "a begun frame did not arrive") + " in frame.timeout.ms");
+                            + (version == 0 ? "no HELLO" : "the rest of a frame did not arrive")
+                            + " in frame.timeout.ms");
             close("input timed out");
         } else if (outputSinceNs != NOT_RUNNING && nowNs - outputSinceNs > timeoutNs) {
             loop.warn(
-                    "slow", "connection of " + user + " (" + client + ") closed: answers not read in frame.timeout.ms");
+                    "slow",
+                    "connection of " + user + " (" + client + ") closed: responses not read in frame.timeout.ms");
             close("output timed out");
         }
     }

@@ -49,8 +49,8 @@ final class Dispatcher {
         counters.requestsTotal.incrementAndGet();
         int inFlight = counters.requestsInFlight.incrementAndGet();
         if (inFlight > maxInFlight) {
-            String message = inFlight + " requests in flight; accepted: max.requests.in.flight " + maxInFlight
-                    + "; ask again later";
+            String message =
+                    inFlight + " requests in flight; accepted: max.requests.in.flight " + maxInFlight + "; retry later";
             finish(connection, correlationId, body, new Response.Refused(ErrorCode.OVERLOADED, maxInFlight, message));
             return;
         }
@@ -81,7 +81,7 @@ final class Dispatcher {
             return;
         }
         if (connection.outputFull() && (request instanceof Request.Read || request instanceof Request.Describe)) {
-            String message = "earlier answers are not read yet; read them, then ask again";
+            String message = "earlier responses have not been read; read them, then retry";
             finish(connection, correlationId, body, new Response.Refused(ErrorCode.OVERLOADED, -1, message));
             return;
         }
@@ -143,7 +143,7 @@ final class Dispatcher {
         if (!closed) {
             limiter.error("thread", "storage bridge: no thread for a request", problem);
         }
-        String message = "no thread for the request: " + problem + "; ask again later";
+        String message = "no thread for the request: " + problem + "; retry later";
         finish(connection, correlationId, body, new Response.Refused(ErrorCode.OVERLOADED, -1, message));
     }
 
@@ -153,7 +153,7 @@ final class Dispatcher {
         try {
             connection.answer(correlationId, response);
         } catch (Throwable e) {
-            limiter.error("answer", "storage bridge: an answer was lost", e);
+            limiter.error("answer", "storage bridge: a response was lost", e);
         }
     }
 

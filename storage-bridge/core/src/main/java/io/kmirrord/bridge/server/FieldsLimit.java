@@ -31,14 +31,14 @@ final class FieldsLimit {
                     ErrorCode.FRAME_TOO_LARGE,
                     MAX_REQUEST_BYTES,
                     "request of " + bytes + " bytes; accepted without records: at most " + MAX_REQUEST_BYTES
-                            + "; ask for less at a time");
+                            + "; split the request");
         }
         if (inFlight.addAndGet(bytes) > MAX_BYTES) {
             inFlight.addAndGet(-bytes);
             throw new BridgeException(
                     ErrorCode.OVERLOADED,
                     MAX_BYTES,
-                    "requests in flight hold " + MAX_BYTES + " bytes beside records; ask again later");
+                    "requests in flight use " + MAX_BYTES + " bytes, excluding records; retry later");
         }
         return new BodyBuffer(body.buffer(), () -> {
             inFlight.addAndGet(-bytes);

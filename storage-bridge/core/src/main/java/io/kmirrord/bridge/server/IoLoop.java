@@ -105,7 +105,7 @@ final class IoLoop implements Runnable {
                 turn(opened);
             } catch (Throwable e) {
                 // Connections guard themselves: here come faults of the JVM, such as no file descriptor or no memory.
-                limiter.error("loop", "storage bridge: I/O loop failed, going on", e);
+                limiter.error("loop", "storage bridge: I/O loop failed; continuing", e);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
             }
         }
@@ -121,7 +121,7 @@ final class IoLoop implements Runnable {
         try {
             opened.close();
         } catch (IOException e) {
-            LOG.warn("selector of the storage bridge did not close: {}", e.toString());
+            LOG.warn("failed to close the selector of the storage bridge: {}", e.toString());
         }
         // Those accepted last: with the selector closed they are closed too.
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {

@@ -42,14 +42,14 @@ final class SocketDirectory {
         }
         Path parent = path.getParent();
         if (parent == null || !Files.isDirectory(parent)) {
-            throw new IOException("directory " + path + " is missing, and so is the one it lies in; make it as " + "d "
-                    + path + " 2750 <broker user> <daemon group> (systemd-tmpfiles), or install the package again");
+            throw new IOException("directory " + path + " and its parent are missing; create it as d " + path
+                    + " 2750 <broker user> <daemon group> (systemd-tmpfiles), or reinstall the package");
         }
         try {
             Files.createDirectory(path);
         } catch (IOException e) {
             throw new IOException(
-                    "directory " + path + " is missing and can't be made: " + e + "; make it as d " + path
+                    "directory " + path + " is missing and cannot be created: " + e + "; create it as d " + path
                             + " 2750 <broker user> <daemon group> (systemd-tmpfiles --create)",
                     e);
         }
@@ -71,15 +71,14 @@ final class SocketDirectory {
                 path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("0");
         if (!attributes.owner().equals(self) && !attributes.owner().equals(root)) {
             throw new IOException("directory " + path + " belongs to "
-                    + attributes.owner().getName()
-                    + "; accepted: " + self.getName() + " (the broker's user) or root, as whoever owns it can replace "
-                    + "the socket");
+                    + attributes.owner().getName() + "; accepted: " + self.getName()
+                    + " (the broker's user) or root, because its owner can replace the socket");
         }
         int found = (int) Files.getAttribute(path, "unix:mode") & PERMISSION_BITS;
         if ((found & WRITABLE_BY_ALL) != 0) {
             throw new IOException("directory " + path + " has mode " + Integer.toOctalString(found)
-                    + ", so that every user of this host can put a socket in the place of the bridge's; run chmod o-w "
-                    + path + ", or set a socket.path in another directory");
+                    + ", so any user on this host can replace the bridge's socket; run chmod o-w " + path
+                    + ", or set a socket.path in another directory");
         }
         mode = found;
         group = attributes.group();

@@ -104,7 +104,7 @@ final class SocketFile {
         if (lock == null) {
             file.close();
             throw new IOException("socket " + path + " belongs to another bridge, which holds " + lockPath
-                    + "; give every broker of a host its own socket.path");
+                    + "; give each broker on a host its own socket.path");
         }
         lockFile = file;
         lockKey = keyOf(lockPath);
@@ -132,8 +132,9 @@ final class SocketFile {
         }
         FileIdentity probed = keyOf(path);
         if (answers()) {
-            throw new IOException("another process answers on " + path
-                    + "; the bridge takes no socket that is alive: give every broker of a host its own socket.path");
+            throw new IOException("another process is listening on " + path
+                    + ", and the bridge does not replace a socket in use; give each broker on a host its own"
+                    + " socket.path");
         }
         if (Objects.equals(probed, keyOf(path))) {
             Files.deleteIfExists(path);

@@ -15,12 +15,15 @@ final class RefusalLogTest {
 
     @Test
     void oneLinePerTopicAndMinuteWithCountAndClient() {
-        assertThat(refuse("a", 0)).contains("refused 1 writes").contains("'a'").contains("client 'app-7'");
+        assertThat(refuse("a", 0))
+                .contains("rejected 1 write to")
+                .contains("'a'")
+                .contains("client 'app-7'");
         for (int i = 1; i <= 50_000; i++) {
             assertThat(refuse("a", i)).isNull();
         }
-        assertThat(refuse("b", 10)).contains("refused 1 writes").contains("'b'");
-        assertThat(refuse("a", RefusalLog.WINDOW_MS)).contains("refused 50001 writes");
+        assertThat(refuse("b", 10)).contains("rejected 1 write to").contains("'b'");
+        assertThat(refuse("a", RefusalLog.WINDOW_MS)).contains("rejected 50001 writes");
         assertThat(refuse("a", RefusalLog.WINDOW_MS + 1)).isNull();
     }
 

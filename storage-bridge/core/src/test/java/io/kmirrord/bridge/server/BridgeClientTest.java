@@ -148,7 +148,7 @@ class BridgeClientTest {
             BridgeClient client = fixture.client(fixture.clientConfig(1 << 20, 1 << 20, Duration.ofMillis(300)));
             assertThat(new Sent(client, begin(0)).failure())
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("no answer to BEGIN");
+                    .hasMessageContaining("no response to BEGIN");
             go.countDown();
             new Sent(client, append(1, 0, ByteBuffer.allocate(10))).answer.get(10, TimeUnit.SECONDS);
             assertThat(fixture.server().counters().connectionsTotal.get()).isEqualTo(1);
@@ -172,7 +172,7 @@ class BridgeClientTest {
     void anAnswerOfAnotherFormIsAnError() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of())) {
             fixture.operations.script(request -> new Response.LogStart(1));
-            assertThat(new Sent(fixture.client(), begin(0)).failure()).hasMessageContaining("answered LogStart");
+            assertThat(new Sent(fixture.client(), begin(0)).failure()).hasMessageContaining("responded with LogStart");
         }
     }
 

@@ -83,7 +83,7 @@ class SocketFileTest {
             SocketChannel filler2 = SocketChannel.open(UnixDomainSocketAddress.of(place.socket));
             SocketFile mine = new SocketFile(place.socket);
             for (int i = 0; i < 5; i++) {
-                assertThatThrownBy(mine::bind).hasMessageContaining("another process answers on " + place.socket);
+                assertThatThrownBy(mine::bind).hasMessageContaining("another process is listening on " + place.socket);
             }
             assertThat(Files.getAttribute(place.socket, "unix:ino")).isEqualTo(key);
             other.close();

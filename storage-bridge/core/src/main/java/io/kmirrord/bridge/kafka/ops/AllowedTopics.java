@@ -55,8 +55,8 @@ public record AllowedTopics(List<String> names) {
                     ErrorCode.TOPIC_NOT_ALLOWED,
                     "topic '" + topic + "' may not be mirrored into this node; accepted: " + String.join(", ", names)
                             + " (" + OperationSettings.TOPICS_ALLOWED
-                            + " of the storage bridge). Add it there on every node and "
-                            + "restart them one by one, or exclude the topic from the mirror");
+                            + " of the storage bridge). Add the topic to that setting on every node and do a rolling"
+                            + " restart, or exclude the topic from the mirror");
         }
     }
 

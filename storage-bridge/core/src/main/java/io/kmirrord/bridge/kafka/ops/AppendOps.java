@@ -67,7 +67,7 @@ final class AppendOps {
                     foreign.startOffset(),
                     "foreign write in " + replica.name() + " at offset " + foreign.startOffset() + ": leader epoch "
                             + foreign.epoch() + " is above the source's " + sourceLeaderEpoch
-                            + "; save what follows that offset and cut there");
+                            + "; the records from that offset must be salvaged and truncated before replication can continue");
         }
     }
 
@@ -106,8 +106,9 @@ final class AppendOps {
             throw new BridgeException(
                     ErrorCode.TOKEN_DEAD,
                     leaderEpoch,
-                    "the token of " + replica.name() + " is dead: a newer BEGIN, a cut, a stop or leader epoch "
-                            + leaderEpoch + " ended it; BEGIN again");
+                    "the token of " + replica.name()
+                            + " has expired: a newer BEGIN, a truncation, a stop or leader epoch " + leaderEpoch
+                            + " invalidated it; send BEGIN again");
         }
         replica.checkFence(request.ref(), APPENDABLE);
         UnifiedLog log = replica.log();
@@ -128,7 +129,7 @@ final class AppendOps {
             throw new BridgeException(
                     ErrorCode.BARRIER_PENDING,
                     barrier.offset(),
-                    "append to " + replica.name() + " is held: " + barrier.describe(lagging.all()));
+                    "append to " + replica.name() + " is blocked: " + barrier.describe(lagging.all()));
         }
     }
 
@@ -142,7 +143,7 @@ final class AppendOps {
             throw new BridgeException(
                     ErrorCode.OFFSET_MISMATCH,
                     end,
-                    "append to " + replica.name() + " expects log end offset " + expected + " and begins with offsets "
+                    "append to " + replica.name() + " expects log end offset " + expected + " and starts with offsets "
                             + scan.firstBaseOffset() + " to " + scan.firstLastOffset() + "; the log ends at " + end);
         }
     }
@@ -153,17 +154,17 @@ final class AppendOps {
             throw new BridgeException(
                     ErrorCode.EPOCH_TOO_HIGH,
                     scan.lastEpoch(),
-                    "append to " + replica.name() + " holds leader epoch " + scan.lastEpoch()
+                    "append to " + replica.name() + " contains leader epoch " + scan.lastEpoch()
                             + "; accepted: below the destination's " + leaderEpoch
-                            + ". Raise that one if the source's metadata confirms the epoch");
+                            + ". Raise the destination's epoch if the source's metadata confirms this one");
         }
         int newest = log.leaderEpochCache().latestEpoch().orElse(-1);
         if (scan.firstEpoch() < newest) {
             throw new BridgeException(
                     ErrorCode.EPOCH_FALLING,
                     newest,
-                    "append to " + replica.name() + " begins with leader epoch " + scan.firstEpoch()
-                            + "; accepted: not below the newest of the log, " + newest);
+                    "append to " + replica.name() + " starts with leader epoch " + scan.firstEpoch()
+                            + "; accepted: not below the log's latest epoch, " + newest);
         }
     }
 
@@ -173,7 +174,7 @@ final class AppendOps {
             throw new BridgeException(
                     ErrorCode.TOO_LARGE,
                     segmentBytes,
-                    "append to " + replica.name() + " holds a batch of " + scan.largestBatch()
+                    "append to " + replica.name() + " contains a batch of " + scan.largestBatch()
                             + " bytes; accepted: up to segment.bytes of the destination topic, " + segmentBytes);
         }
     }
@@ -192,8 +193,8 @@ final class AppendOps {
                     throw new BridgeException(
                             ErrorCode.CORRUPT,
                             log.logEndOffset(),
-                            "the broker took " + appended + " of " + size + " bytes for " + replica.name()
-                                    + ", whose log ends at " + log.logEndOffset() + " now; BEGIN again");
+                            "the broker appended " + appended + " of " + size + " bytes to " + replica.name()
+                                    + ", whose log now ends at " + log.logEndOffset() + "; send BEGIN again");
                 }
                 records.position(records.position() + size);
             }

@@ -79,8 +79,8 @@ final class AwaitOp {
                         + (follower.inSync() ? "" : " (not in sync)"));
             }
         }
-        return replica.name() + ": high watermark " + highWatermark + ", awaited " + wanted
-                + "; replicas that have not come there: " + behind;
+        return replica.name() + ": high watermark " + highWatermark + ", waiting for " + wanted + "; lagging replicas: "
+                + behind;
     }
 
     /**
@@ -101,8 +101,8 @@ final class AwaitOp {
                     if (barrier == null || lagging.awaited().isEmpty()) {
                         return;
                     }
-                    missing =
-                            replica.name() + ": " + barrier.describe(lagging.awaited()) + "; RESTART_AT again goes on";
+                    missing = replica.name() + ": " + barrier.describe(lagging.awaited())
+                            + "; send RESTART_AT again to continue";
                 } finally {
                     lock.unlock();
                 }
@@ -113,7 +113,7 @@ final class AwaitOp {
 
     private static void pause(long deadlineNanos, String missing) throws BridgeException {
         if (System.nanoTime() - deadlineNanos >= 0) {
-            throw new BridgeException(ErrorCode.TIMEOUT, "time is up; " + missing);
+            throw new BridgeException(ErrorCode.TIMEOUT, "timed out; " + missing);
         }
         if (Thread.interrupted()) {
             Thread.currentThread().interrupt();

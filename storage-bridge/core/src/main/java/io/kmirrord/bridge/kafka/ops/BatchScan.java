@@ -47,7 +47,7 @@ record BatchScan(
     static BatchScan of(ByteBuffer chunk) throws BridgeException {
         int at = chunk.position();
         if (at == chunk.limit()) {
-            throw corrupt("the chunk is empty; accepted: one whole batch or more");
+            throw corrupt("the chunk is empty; accepted: one or more complete batches");
         }
         int largest = 0;
         long records = 0;
@@ -64,7 +64,7 @@ record BatchScan(
                         + " and count " + count + "; accepted: none below 0");
             }
             if (base <= last) {
-                throw corrupt("batch with base offset " + base + " follows offset " + last + "; offsets must rise");
+                throw corrupt("batch with base offset " + base + " follows offset " + last + "; offsets must increase");
             }
             int batchEpoch = chunk.getInt(at + EPOCH_OFFSET);
             if (batchEpoch < 0) {
@@ -76,7 +76,7 @@ record BatchScan(
                         ErrorCode.EPOCH_FALLING,
                         epoch,
                         "batch with base offset " + base + " has leader epoch " + batchEpoch + " after a batch with "
-                                + epoch + "; epochs must not fall");
+                                + epoch + "; epochs must not decrease");
             }
             last = base + delta;
             firstLast = at == chunk.position() ? last : firstLast;
@@ -111,8 +111,8 @@ record BatchScan(
                     ErrorCode.OLD_MESSAGE_FORMAT,
                     magic,
                     "batch with base offset " + chunk.getLong(at) + " has message format " + magic
-                            + ", which brokers from 4.0 on do not write; accepted: format 2. Rewrite the topic at the "
-                            + "source (message.format.version) or mirror it from where the new format begins");
+                            + ", which Kafka 4.0 and later cannot write; accepted: format 2. Rewrite the topic on the source"
+                            + " (message.format.version), or mirror it from the first offset in format 2");
         }
         int length = chunk.getInt(at + LENGTH_OFFSET);
         if (magic != 2 || length < HEADER_BYTES - LOG_OVERHEAD || length > left - LOG_OVERHEAD) {

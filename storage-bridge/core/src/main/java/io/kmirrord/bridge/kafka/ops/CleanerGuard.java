@@ -58,9 +58,9 @@ final class CleanerGuard {
                 throw new BridgeException(
                         ErrorCode.CUT_NOT_ALLOWED,
                         passed,
-                        "cut of " + name + " at " + offset + ": compaction has come to offset " + passed
-                                + " and removed older records in favour of ones that would be cut; copy the partition "
-                                + "in full (RESTART_AT the source's log start)");
+                        "truncation of " + name + " at " + offset + ": compaction has reached offset " + passed
+                                + " and removed older records in favor of ones that would be truncated; replicate the partition"
+                                + " in full (RESTART_AT the source's log start)");
             }
         }
 

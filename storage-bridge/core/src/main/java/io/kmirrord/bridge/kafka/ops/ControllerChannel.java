@@ -117,7 +117,7 @@ final class ControllerChannel {
     private static boolean endIfLate(Call call) {
         boolean late = System.nanoTime() - call.deadlineNs >= 0;
         if (late) {
-            String why = "no controller answered in time; whether it was carried out is not known, ask again";
+            String why = "no controller responded in time, so the outcome is unknown; retry";
             call.answer.complete(new Response.Refused(ErrorCode.TIMEOUT, -1, why));
         }
         return late;
@@ -140,7 +140,7 @@ final class ControllerChannel {
         if (present == null) {
             SharedServer shared = node.sharedServer();
             if (shared.loader() == null) {
-                throw new BridgeException(ErrorCode.TIMEOUT, "this node is still starting; ask again");
+                throw new BridgeException(ErrorCode.TIMEOUT, "this node is still starting; retry");
             }
             present = node.line().controllerChannel(shared, voter, ATTEMPT_MS);
             present.start();

@@ -78,10 +78,11 @@ final class ControllerEvents {
         } catch (TimeoutException e) {
             throw new BridgeException(
                     ErrorCode.TIMEOUT,
-                    name + " was not committed within " + ANSWER_DEADLINE_SECONDS + " s and may still be; ask again");
+                    name + " was not committed within " + ANSWER_DEADLINE_SECONDS
+                            + " s and may still be committed; retry");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new BridgeException(ErrorCode.TIMEOUT, name + " was interrupted and may still be written; ask again");
+            throw new BridgeException(ErrorCode.TIMEOUT, name + " was interrupted and may still be written; retry");
         }
     }
 
@@ -91,7 +92,8 @@ final class ControllerEvents {
             if (records.size() > MAX_RECORDS) {
                 throw new BridgeException(
                         ErrorCode.INVALID_REQUEST,
-                        name + " would write " + records.size() + " records at once; accepted: up to " + MAX_RECORDS);
+                        name + " would write " + records.size() + " records in one operation; accepted: up to "
+                                + MAX_RECORDS);
             }
             return new Outcome<>(records, Optional.empty());
         } catch (Throwable e) {
@@ -118,6 +120,8 @@ final class ControllerEvents {
                 ErrorCode.NOT_CONTROLLER,
                 active.orElse(-1),
                 "node " + node.nodeId() + " is not the active controller; "
-                        + (active.isPresent() ? "ask node " + active.getAsInt() : "none is known, ask again later"));
+                        + (active.isPresent()
+                                ? "send the request to node " + active.getAsInt()
+                                : "no active controller is known; retry later"));
     }
 }

@@ -67,8 +67,8 @@ final class ControllerFrames {
             return new Response.Refused(
                     ErrorCode.UNSUPPORTED_VERSION,
                     e.value(),
-                    "the storage bridge of the active controller, of another release, gave an answer that cannot be read: "
-                            + e.getMessage());
+                    "the active controller's storage bridge is from another release and sent a response that"
+                            + " cannot be read: " + e.getMessage());
         }
     }
 
@@ -89,12 +89,12 @@ final class ControllerFrames {
                     ErrorCode.UNSUPPORTED_BROKER,
                     -1,
                     "the active controller, " + node
-                            + ", runs without a storage bridge that serves other nodes; install this "
-                            + "release there and restart it");
+                            + ", runs without a storage bridge that serves other nodes; install this release on that node"
+                            + " and restart it");
         }
         return new Response.Refused(
                 ErrorCode.INTERNAL,
                 -1,
-                "the active controller, " + node + ", answers " + error + ": " + error.message());
+                "the active controller, " + node + ", returned " + error + ": " + error.message());
     }
 }

@@ -55,7 +55,8 @@ final class ControllerLinks {
                 problems.put(voter, "its storage bridge is not linked: " + String.join("; ", reported.linkProblems()));
             } else if (response instanceof Response.Refused refusal) {
                 boolean silent = refusal.code() == ErrorCode.TIMEOUT || refusal.code() == ErrorCode.UNSUPPORTED_BROKER;
-                problems.put(voter, silent ? "no storage bridge of this release answers there" : refusal.message());
+                problems.put(
+                        voter, silent ? "no storage bridge of this release responds on that node" : refusal.message());
             }
         });
         return new Response.ControllersChecked(problems);

@@ -129,7 +129,8 @@ final class ControllerOps {
             throw new BridgeException(
                     ErrorCode.NOT_MONOTONIC,
                     present,
-                    "next producer id " + wanted + " is below the present " + present + "; accepted: that or more");
+                    "next producer id " + wanted + " is below the current " + present
+                            + "; accepted: the current id or higher");
         }
         // Replay of a record that does not raise the id is fatal (ProducerIdControlManager.replay).
         return wanted == present ? List.of() : List.of(producerIdsRecord(wanted));

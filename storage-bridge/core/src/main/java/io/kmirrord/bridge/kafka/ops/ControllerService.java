@@ -49,7 +49,7 @@ public final class ControllerService implements ControllerEnvelope.Service {
             return CompletableFuture.supplyAsync(() -> ControllerFrames.of(answer(frame)), threads);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.completedFuture(ControllerFrames.of(new Response.Refused(
-                    ErrorCode.OVERLOADED, -1, "too much waits for the controller; ask again later")));
+                    ErrorCode.OVERLOADED, -1, "too many requests are waiting for the controller; retry later")));
         }
     }
 
@@ -60,7 +60,7 @@ public final class ControllerService implements ControllerEnvelope.Service {
                 throw new BridgeException(
                         ErrorCode.INVALID_REQUEST,
                         Frames.nameOf(request)
-                                + " is not for other nodes to ask; accepted: operations of the controller");
+                                + " cannot be requested by other nodes; accepted: controller operations");
             }
             return operations.handle(request);
         } catch (BridgeException e) {

@@ -145,9 +145,8 @@ final class CreateTopicOp {
                 throw new BridgeException(
                         ErrorCode.NOT_ENOUGH_REPLICAS,
                         broker.id(),
-                        "topic id " + TopicIds.toText(request.topicId())
-                                + " was used before, and broker " + broker.id()
-                                + ", which is down, may still hold the log of that topic; start it or unregister it");
+                        "topic id " + TopicIds.toText(request.topicId()) + " was used before, and broker " + broker.id()
+                                + ", which is down, may still have that topic's log; start the broker or unregister it");
             }
         }
         int lowest = UsedEpochs.lowestAgain(leftOver, UsedEpochs.read(members, controller, request.topicId()));
@@ -156,7 +155,7 @@ final class CreateTopicOp {
                     ErrorCode.EPOCH_LIMIT,
                     lowest,
                     "topic id " + TopicIds.toText(request.topicId())
-                            + " was used before, and no block of leader epochs is left above those that it was given");
+                            + " was used before, and no block of leader epochs is left above those already assigned to it");
         }
         return lowest;
     }
@@ -175,6 +174,6 @@ final class CreateTopicOp {
                         : ErrorCode.INVALID_REQUEST;
         String message = result == null ? null : result.errorMessage();
         throw new BridgeException(
-                code, "topic '" + request.name() + "' was refused by the controller: " + error + ", " + message);
+                code, "topic '" + request.name() + "' was rejected by the controller: " + error + ", " + message);
     }
 }

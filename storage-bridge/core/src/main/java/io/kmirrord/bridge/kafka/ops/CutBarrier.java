@@ -163,9 +163,9 @@ final class CutBarrier {
     /** Returns what hinders an append, for messages. */
     String describe(List<Integer> lagging) {
         String what = kind == Kind.EMPTIED
-                ? "the first half of a restart awaits its barrier"
-                : "a cut to offset " + offset + " awaits its barrier";
-        return what + "; replicas that have not come there: " + lagging
+                ? "the first step of a restart is waiting for its barrier"
+                : "a truncation to offset " + offset + " is waiting for its barrier";
+        return what + "; lagging replicas: " + lagging
                 + (isCut() ? "; until then only epochs above " + highestEpochCut + " may follow" : "");
     }
 }

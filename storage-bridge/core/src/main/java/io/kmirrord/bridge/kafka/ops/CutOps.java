@@ -65,7 +65,7 @@ final class CutOps {
             throw new BridgeException(
                     ErrorCode.OFFSET_MISMATCH,
                     end,
-                    "cut of " + replica.name() + " at " + offset + "; the log ends at " + end);
+                    "truncation of " + replica.name() + " at " + offset + "; the log ends at " + end);
         }
         replica.slot().close();
         if (offset == end) {
@@ -83,8 +83,8 @@ final class CutOps {
         int highest = Math.max(cut, replica.pendingHighestEpochCut());
         boolean assignedMustPass = request.nextEpoch() <= highest;
         if (assignedMustPass) {
-            String why = "what follows may have epoch " + request.nextEpoch() + ", not above " + highest
-                    + ", the highest that is cut";
+            String why = "the next batches may have epoch " + request.nextEpoch() + ", which is not above " + highest
+                    + ", the highest truncated epoch";
             checkAllInSync(replica, why);
             checkAllKnown(replica, why);
         }
@@ -123,7 +123,8 @@ final class CutOps {
         if (replica.isMoving()) {
             throw new BridgeException(
                     ErrorCode.MOVING,
-                    replica.name() + " is moving to another log dir; cut it once the move is done or cancelled");
+                    replica.name()
+                            + " is moving to another log directory; it can be truncated once the move is complete or cancelled");
         }
     }
 
@@ -136,8 +137,8 @@ final class CutOps {
             throw new BridgeException(
                     ErrorCode.OFFSET_MISMATCH,
                     end,
-                    "cut of " + replica.name() + " expects log end offset " + expected + "; the log ends at " + end
-                            + " and nothing was changed; begin again and decide anew");
+                    "truncation of " + replica.name() + " expects log end offset " + expected + "; the log ends at "
+                            + end + " and nothing was changed; describe the log again and retry");
         }
     }
 
@@ -151,8 +152,9 @@ final class CutOps {
             throw new BridgeException(
                     ErrorCode.CUT_NOT_ALLOWED,
                     log.logStartOffset(),
-                    "cut of " + replica.name() + " at " + offset + " would leave no leader epoch: the log starts at "
-                            + log.logStartOffset() + " and its epochs are " + epochs + "; do it as RESTART_AT");
+                    "truncation of " + replica.name() + " at " + offset
+                            + " would leave no leader epoch: the log starts at " + log.logStartOffset()
+                            + " and its epochs are " + epochs + "; use RESTART_AT instead");
         }
     }
 
@@ -167,8 +169,8 @@ final class CutOps {
             throw new BridgeException(
                     ErrorCode.NOT_BATCH_BOUNDARY,
                     base,
-                    "cut of " + replica.name() + " at " + offset + " lies inside the batch that begins at " + base
-                            + "; accepted: the first offset of a batch, such as that one");
+                    "truncation of " + replica.name() + " at " + offset + " is inside the batch that starts at " + base
+                            + "; accepted: the first offset of a batch");
         }
     }
 
@@ -179,7 +181,7 @@ final class CutOps {
                     ErrorCode.REPLICA_NOT_IN_SYNC,
                     absent.get(0),
                     "replicas " + absent + " of " + replica.name() + " are not in sync, and " + why
-                            + "; bring them back or reassign the partition away from them");
+                            + "; restore them or reassign the partition to other brokers");
         }
     }
 
@@ -199,8 +201,8 @@ final class CutOps {
                                     ? "recorded none yet"
                                     : "recorded " + known.since().keySet())
                             + (known == null || known.joining().isEmpty() ? "" : ", joining " + known.joining())
-                            + ", and " + why + "; it records them within a second or so, if the active controller "
-                            + "carries the bridge: ask again");
+                            + ", and " + why
+                            + "; an active controller with the storage bridge records them within about a second: retry");
         }
     }
 

@@ -36,8 +36,9 @@ final class DiskGuard {
             throw new BridgeException(
                     ErrorCode.DISK_LOW,
                     space.usableBytes(),
-                    "log dir " + logDir + " has " + space.usableBytes() + " bytes free; accepted: at least " + floor
-                            + " (" + OperationSettings.DISK_FLOOR_BYTES + "). Free space, then the append is accepted");
+                    "log directory " + logDir + " has " + space.usableBytes() + " bytes free; accepted: at least "
+                            + floor + " (" + OperationSettings.DISK_FLOOR_BYTES
+                            + "). Free disk space to resume appends");
         }
     }
 

@@ -46,7 +46,7 @@ final class EnsureEpochOp {
 
     Response.Written ensure(Request.EnsureEpoch request) throws BridgeException {
         if (request.minEpochs().isEmpty()) {
-            throw new BridgeException(ErrorCode.INVALID_REQUEST, "no partition is named; accepted: one or more");
+            throw new BridgeException(ErrorCode.INVALID_REQUEST, "no partition is specified; accepted: one or more");
         }
         for (int epoch : request.minEpochs().values()) {
             EpochRules.checkValue(epoch);

@@ -24,7 +24,7 @@ final class EpochRules {
                     present,
                     "leader epoch " + wanted + " for partition " + partition + " is " + (wanted - present) + " above "
                             + present + "; accepted: steps up to " + MAX_STEP
-                            + ". An epoch that the source's metadata does not confirm is corruption, not a reason to raise");
+                            + ". An epoch that the source's metadata does not confirm indicates corruption");
         }
     }
 

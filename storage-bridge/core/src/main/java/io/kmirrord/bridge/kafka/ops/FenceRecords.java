@@ -38,8 +38,9 @@ final class FenceRecords {
         } catch (IllegalArgumentException e) {
             throw new BridgeException(
                     ErrorCode.NOT_MONOTONIC,
-                    "the present fence of topic id " + TopicIds.toText(topicId)
-                            + " cannot be read and stays unchanged; use the bridge that wrote it: " + e.getMessage());
+                    "the current fence of topic id " + TopicIds.toText(topicId)
+                            + " cannot be read and is left unchanged; use the bridge release that wrote it: "
+                            + e.getMessage());
         }
     }
 
@@ -76,7 +77,7 @@ final class FenceRecords {
             throw new BridgeException(
                     ErrorCode.INVALID_REQUEST,
                     "a broker is registered with node id " + Fence.RESOURCE_NAME
-                            + ", under which fences are kept; give it another id and unregister this one");
+                            + ", which is reserved for storing fences; give the broker another id and unregister this one");
         }
     }
 }

@@ -41,7 +41,7 @@ final class FenceRules {
             }
         }
         if (next.phase().compareTo(present.phase()) < 0) {
-            throw backwards(present, next, "the phase of partitions to come would move backwards");
+            throw backwards(present, next, "the phase of future partitions would move backwards");
         }
     }
 
@@ -53,8 +53,9 @@ final class FenceRules {
         if (next.phase() != Phase.PREPARING || !next.exceptions().isEmpty() || next.stopEpoch() >= 0) {
             throw new BridgeException(
                     ErrorCode.NOT_MONOTONIC,
-                    "fence '" + next.toText() + "' begins a generation; accepted: PREPARING for all partitions and "
-                            + "stop epoch -1, then the later phases");
+                    "fence '" + next.toText()
+                            + "' starts a generation; accepted: PREPARING for all partitions and stop epoch -1, then the"
+                            + " later phases");
         }
         if (present != null && !next.mirror().equals(present.mirror())) {
             for (int partition = 0; partition < partitions; partition++) {
@@ -81,7 +82,7 @@ final class FenceRules {
         }
         if (leftOver != null && next.generation() <= leftOver.generation()) {
             throw backwards(
-                    leftOver, next, "a topic of this id was mirrored before: take a generation above its last one");
+                    leftOver, next, "a topic with this id was mirrored before: use a generation above its last one");
         }
     }
 
@@ -94,8 +95,8 @@ final class FenceRules {
             throw new BridgeException(
                     ErrorCode.PARTITION_COUNT,
                     present,
-                    "topic '" + topic + "' has " + present + " partitions, not " + believed
-                            + "; decide anew with the right number");
+                    "topic '" + topic + "' has a partition count of " + present + ", not " + believed
+                            + "; retry with the current count");
         }
     }
 
@@ -115,7 +116,7 @@ final class FenceRules {
         if (named && (next.exceptions().firstKey() < 0 || next.exceptions().lastKey() >= partitions)) {
             throw new BridgeException(
                     ErrorCode.INVALID_REQUEST,
-                    "fence '" + next.toText() + "' names a partition that the topic has not; accepted: 0 to "
+                    "fence '" + next.toText() + "' refers to a partition that the topic does not have; accepted: 0 to "
                             + (partitions - 1));
         }
         boolean anyStopped = next.phase() == Phase.STOPPED || next.exceptions().containsValue(Phase.STOPPED);

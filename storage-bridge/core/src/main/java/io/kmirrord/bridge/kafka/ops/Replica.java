@@ -112,14 +112,14 @@ final class Replica {
             throw new BridgeException(
                     ErrorCode.NOT_LEADER,
                     partition.getLeaderEpoch(),
-                    "node " + node.nodeId() + " does not lead " + name() + "; look the leader up again");
+                    "node " + node.nodeId() + " does not lead " + name() + "; refresh the metadata");
         }
         if (partition.getLeaderEpoch() != leaderEpoch) {
             throw new BridgeException(
                     ErrorCode.FENCED_LEADER_EPOCH,
                     partition.getLeaderEpoch(),
-                    "leader epoch " + leaderEpoch + " of " + name() + " is over, it is " + partition.getLeaderEpoch()
-                            + " now; look the leader up again");
+                    "leader epoch " + leaderEpoch + " of " + name() + " is stale; the current epoch is "
+                            + partition.getLeaderEpoch() + "; refresh the metadata");
         }
     }
 

@@ -170,7 +170,7 @@ final class ReplicaKeeper implements ImageListener {
         String failure = String.valueOf(e.getMessage());
         if (!failure.equals(lastFailure)) {
             LOG.warn(
-                    "the replicas of {} mirrored topics could not be recorded and will be tried again: {}",
+                    "failed to record the replicas of mirror topics ({}); retrying: {}",
                     chunks.stream().map(Chunk::topicId).distinct().count(),
                     failure);
             lastFailure = failure;

@@ -52,7 +52,8 @@ final class Replicas {
         if (!sameTopic) {
             throw new BridgeException(
                     ErrorCode.UNKNOWN_PARTITION,
-                    name.get() + "-" + id.partition() + " of this node belongs to another topic id; look it up again");
+                    name.get() + "-" + id.partition()
+                            + " on this node belongs to another topic id; refresh the metadata");
         }
         return new Replica(node, allowed, partition, id, slots.computeIfAbsent(id, key -> new PartitionSlot()));
     }
@@ -64,8 +65,8 @@ final class Replicas {
         }
         return new BridgeException(
                 ErrorCode.UNKNOWN_PARTITION,
-                "node " + node.nodeId() + " holds no replica of " + name + "-" + id.partition()
-                        + "; look the assignment up again");
+                "node " + node.nodeId() + " has no replica of " + name + "-" + id.partition()
+                        + "; refresh the metadata");
     }
 
     /** Raises the high watermarks of all partitions that were mirrored into: what was copied last is read without a stop. */

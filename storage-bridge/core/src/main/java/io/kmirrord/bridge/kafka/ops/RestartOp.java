@@ -81,8 +81,8 @@ final class RestartOp {
                     ErrorCode.OFFSET_MISMATCH,
                     log.logEndOffset(),
                     "restart of " + replica.name() + " at " + request.offset()
-                            + " had emptied the log, then something was appended or cut; the log ends at "
-                            + log.logEndOffset() + " and nothing more was removed; begin again and decide anew");
+                            + " had emptied the log, which was then appended to or truncated; the log ends at "
+                            + log.logEndOffset() + " and nothing more was removed; describe the log again and retry");
         }
         Restart started = new Restart(request, before.highestEpochCut(), true);
         return cut(replica, request.offset(), CutBarrier.Kind.STARTED, started);
@@ -90,7 +90,7 @@ final class RestartOp {
 
     private static Restart cut(Replica replica, long offset, CutBarrier.Kind kind, Restart done)
             throws BridgeException {
-        String why = "a restart leaves nothing by which an absent replica could be recognized";
+        String why = "a restart leaves no record by which an offline replica could be identified";
         CutOps.checkAllInSync(replica, why);
         CutOps.checkAllKnown(replica, why);
         PartitionSlot slot = replica.slot();

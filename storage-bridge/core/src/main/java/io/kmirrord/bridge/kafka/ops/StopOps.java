@@ -95,7 +95,7 @@ final class StopOps {
             throw new BridgeException(
                     ErrorCode.BARRIER_PENDING,
                     barrier.offset(),
-                    "write to " + replica.name() + " is held: " + barrier.describe(lagging.all()));
+                    "write to " + replica.name() + " is blocked: " + barrier.describe(lagging.all()));
         }
     }
 
@@ -118,7 +118,8 @@ final class StopOps {
         if (appended != size) {
             throw new BridgeException(
                     ErrorCode.INTERNAL,
-                    "the broker took " + appended + " of " + size + " bytes of a control batch for " + replica.name());
+                    "the broker appended " + appended + " of " + size + " bytes of a control batch to "
+                            + replica.name());
         }
         return offset;
     }

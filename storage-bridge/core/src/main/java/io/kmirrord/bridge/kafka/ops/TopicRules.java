@@ -36,7 +36,7 @@ final class TopicRules {
         if (isInternal(topic)) {
             throw new BridgeException(
                     ErrorCode.INTERNAL_TOPIC,
-                    "topic '" + topic + "' is internal; accepted: topics whose name does not begin with '"
+                    "topic '" + topic + "' is internal; accepted: topics whose name does not start with '"
                             + INTERNAL_PREFIX + "'");
         }
     }

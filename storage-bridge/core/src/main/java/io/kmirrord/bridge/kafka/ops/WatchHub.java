@@ -111,7 +111,7 @@ final class WatchHub {
                     raisedNanos = System.nanoTime();
                 }
             } catch (RuntimeException e) {
-                LOG.error("watch could not work on the image at offset {}", image.offset(), e);
+                LOG.error("a watch failed to process the metadata image at offset {}", image.offset(), e);
             }
         }
     }
@@ -145,7 +145,7 @@ final class WatchHub {
         try {
             stream.sink.accept(update);
         } catch (RuntimeException e) {
-            LOG.warn("a watch stream failed and misses the update at metadata offset {}", update.metadataOffset(), e);
+            LOG.warn("a watch stream failed and missed the update at metadata offset {}", update.metadataOffset(), e);
         }
     }
 }
