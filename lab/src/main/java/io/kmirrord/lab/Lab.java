@@ -21,7 +21,8 @@ public final class Lab {
             description = "Runs a local source and destination for your own clients.",
             mixinStandardHelpOptions = true,
             versionProvider = VersionProvider.class,
-            synopsisSubcommandLabel = "COMMAND")
+            synopsisSubcommandLabel = "COMMAND",
+            footer = {"", "Examples:", "  # Start a sandbox", "  mirrorctl sandbox up"})
     static final class Sandbox {}
 
     public static void main(String[] args) {
@@ -30,16 +31,19 @@ public final class Lab {
 
     /** Runs one command line and returns the exit code. */
     public static int run(Context context, String... args) {
+        return commandLine(context).execute(args);
+    }
+
+    static CommandLine commandLine(Context context) {
         var console = context.console();
         return Mirrorctl.commandLine(
-                        context,
-                        root -> root.addSubcommand(new DemoCommand(console))
-                                .addSubcommand(new BenchCommand(console))
-                                .addSubcommand(new CommandLine(new Sandbox())
-                                        .addSubcommand(new UpCommand(console))
-                                        .addSubcommand(new StatusCommand(console))
-                                        .addSubcommand(new DownCommand(console))
-                                        .addSubcommand(new CommandLine.HelpCommand())))
-                .execute(args);
+                context,
+                root -> root.addSubcommand(new DemoCommand(console))
+                        .addSubcommand(new BenchCommand(console))
+                        .addSubcommand(new CommandLine(new Sandbox())
+                                .addSubcommand(new UpCommand(console))
+                                .addSubcommand(new StatusCommand(console))
+                                .addSubcommand(new DownCommand(console))
+                                .addSubcommand(new CommandLine.HelpCommand())));
     }
 }

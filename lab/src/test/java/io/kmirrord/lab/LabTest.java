@@ -4,21 +4,45 @@ package io.kmirrord.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.verb.Context;
 import io.kmirrord.testkit.junit.Golden;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 final class LabTest {
     private final Capture console = new Capture();
 
     @TempDir
     Path dir;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"demo", "sandbox", "sandbox up", "sandbox status", "sandbox down"})
+    void theExamplesInTheHelpParse(String command) {
+        PrintWriter nowhere = new PrintWriter(Writer.nullWriter(), true);
+        CommandLine root = Lab.commandLine(Context.of(new Console(nowhere, nowhere)));
+        console.run((command + " --help").split(" ", -1));
+
+        assertThat(console.out().lines().filter(line -> line.startsWith("  mirrorctl ")))
+                .isNotEmpty()
+                .allSatisfy(example -> {
+                    String[] words = example.strip().split(" ", -1);
+                    assertThat(root.parseArgs(Arrays.copyOfRange(words, 1, words.length))
+                                    .hasSubcommand())
+                            .isTrue();
+                });
+    }
 
     @ParameterizedTest
     @CsvSource({

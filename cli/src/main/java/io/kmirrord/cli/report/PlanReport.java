@@ -107,8 +107,8 @@ public record PlanReport(
         lines.add(transactions());
         lines.add(
                 blocked.isEmpty()
-                        ? "every partition has a leader and a running daemon"
-                        : "partitions that cannot become writable now; they will automatically once the cause is resolved:");
+                        ? "every known partition has a leader and a running daemon"
+                        : "blocked partitions; they become writable automatically once the cause is resolved:");
         blocked.forEach((reason, names) -> lines.add("  " + reason + ": " + Texts.some(names)));
         if (!groups.isEmpty()) {
             lines.add("consumer groups whose offsets are not synced:");

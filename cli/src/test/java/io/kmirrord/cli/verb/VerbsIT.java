@@ -40,6 +40,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -195,6 +197,12 @@ final class VerbsIT {
                             new RecordValue.MirrorTopic(topicId, Desired.MIRRORING, false, false, 1))))
                     .get(60, TimeUnit.SECONDS);
 
+            assertThat(ok(mirrorctl("stopped", "explain", "billing")).out()).doesNotContain("syncs this group");
+            commit("billing", new TopicPartition("orders", 1));
+            assertThat(ok(mirrorctl("stopped", "explain", "billing")).out())
+                    .contains("for 1 partition of mirror west (orders-1)", "the mirror syncs this group");
+            assertThat(ok(mirrorctl("stopped", "explain", "absent")).out()).contains("no committed offsets");
+
             var silent = mirrorctl("stopped", "pause", "west", "--timeout", "1s", "-o", "json");
             assertThat(silent.exitCode()).as(silent.err()).isEqualTo(ExitCode.TIMEOUT);
             assertThat(silent.json().path("partitions")).hasSize(3);
@@ -210,6 +218,14 @@ final class VerbsIT {
             assertThat(writes).hasSize(3);
             CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
             ok(mirrorctl("stopped", "delete", "west", "--yes"));
+        }
+    }
+
+    private static void commit(String group, TopicPartition partition) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            admin.alterConsumerGroupOffsets(group, Map.of(partition, new OffsetAndMetadata(0)))
+                    .all()
+                    .get(60, TimeUnit.SECONDS);
         }
     }
 

@@ -29,7 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Waits until every partition is copied to the destination with all its replicas in sync, and reports progress. Not thread-safe. */
 final class Arrival {
     private static final int ANSWER_SECONDS = 15;
-    private static final long NOTE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long NOTE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Site site;
     private final Map<TopicPartition, PartitionReport> wanted = new LinkedHashMap<>();
