@@ -37,9 +37,9 @@ public record AddressMap(Map<Endpoint, Endpoint> reachable) {
         for (String entry : text.split(",", -1)) {
             int equals = entry.indexOf('=');
             if (equals < 0) {
-                throw new IllegalArgumentException(
-                        "\"" + entry.trim()
-                                + "\" is no entry of an address map; accepted: advertised=reachable, both host:port or [address]:port");
+                throw new IllegalArgumentException("\"" + entry.trim()
+                        + "\" is not a valid address map entry; accepted: advertised=reachable, both host:port or"
+                        + " [address]:port");
             }
             Endpoint advertised = Endpoint.parse(entry.substring(0, equals));
             Endpoint before = map.put(advertised, Endpoint.parse(entry.substring(equals + 1)));

@@ -43,7 +43,7 @@ public record Endpoint(String host, int port) {
 
     private static IllegalArgumentException malformed(String text) {
         return new IllegalArgumentException(
-                "\"" + text + "\" is no address; accepted: host:port, or [address]:port for IPv6");
+                "\"" + text + "\" is not a valid address; accepted: host:port, or [address]:port for IPv6");
     }
 
     /** The form that {@link #parse} reads: IPv6 in brackets. */

@@ -115,7 +115,7 @@ final class Leadership {
     private static Failure rolledBack(FenceSeen fence, Led led) {
         return new Failure(
                 FailureCode.STATE_ROLLED_BACK,
-                "fence of generation " + fence.generation() + " is " + fence.phase() + ", the state topic says "
+                "the fence of generation " + fence.generation() + " is " + fence.phase() + ", but the state topic has "
                         + led.name() + " in generation " + led.core().generation());
     }
 }

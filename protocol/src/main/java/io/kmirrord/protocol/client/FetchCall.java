@@ -73,7 +73,7 @@ final class FetchCall implements Call<RawFetch> {
             ByteBufReadable readable = new ByteBufReadable(frame);
             FetchResponseData message = new FetchResponseData(readable, version);
             if (frame.isReadable()) {
-                throw new IllegalArgumentException(frame.readableBytes() + " bytes follow the answer");
+                throw new IllegalArgumentException(frame.readableBytes() + " bytes follow the response");
             }
             FetchTiming timing = new FetchTiming(begunNanos - sentNanos, System.nanoTime() - sentNanos);
             return new Answer<>(

@@ -49,7 +49,7 @@ public final class ByteBufReadable implements Readable {
     public int readInt() {
         if (buffer.readerIndex() - recordBytes > Call.MOST_ANSWER_BYTES) {
             throw new IllegalArgumentException(
-                    "an answer has more than " + Call.MOST_ANSWER_BYTES + " bytes beside its records");
+                    "a response has more than " + Call.MOST_ANSWER_BYTES + " bytes, excluding its records");
         }
         return buffer.readInt();
     }

@@ -37,7 +37,7 @@ record ExchangeCall(ApiMessageType api, ApiMessage body, Duration timeout) imple
             ApiMessage answer = api.newResponse();
             answer.read(new ByteBufReadable(frame), version);
             if (frame.isReadable()) {
-                throw new IllegalArgumentException(frame.readableBytes() + " bytes follow the answer");
+                throw new IllegalArgumentException(frame.readableBytes() + " bytes follow the response");
             }
             return new Answer<>(answer, 0);
         } finally {

@@ -40,7 +40,7 @@ public record MessageCall<R extends ApiMessage>(
         try {
             answer.read(new ByteBufReadable(frame), version);
             if (frame.isReadable()) {
-                throw new IllegalArgumentException(frame.readableBytes() + " bytes follow the answer");
+                throw new IllegalArgumentException(frame.readableBytes() + " bytes follow the response");
             }
             return new Answer<>(answer, throttle.applyAsInt(answer));
         } finally {

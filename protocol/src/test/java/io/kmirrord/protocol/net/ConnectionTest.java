@@ -147,7 +147,7 @@ final class ConnectionTest {
         ByteBuf frame = Answers.frame(0, new MetadataResponseData(), VERSION);
         frame.setInt(0, frame.getInt(0) + 2);
         channel.writeInbound(frame, Unpooled.wrappedBuffer(new byte[2]));
-        assertThat(error(asked)).hasMessageContaining("2 bytes follow the answer");
+        assertThat(error(asked)).hasMessageContaining("2 bytes follow the response");
     }
 
     @Test

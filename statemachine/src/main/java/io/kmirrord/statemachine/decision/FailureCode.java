@@ -35,7 +35,10 @@ public enum FailureCode {
             true, "point the mirror at its original source cluster, or create another mirror for the new cluster"),
     SOURCE_TOPIC_DELETED(false, "stop the topic to keep the replicated records, or remove it from the mirror"),
     /** The source has fewer partitions: they were added here by hand. */
-    SOURCE_PARTITION_MISSING(true, "add the partition on the source, or recreate the destination topic without it"),
+    SOURCE_PARTITION_MISSING(
+            true,
+            "add the partition on the source, or, if its records are not needed, recreate the destination"
+                    + " topic without that partition"),
     SOURCE_TOPIC_RECREATED(
             false,
             "stop the topic to keep the replicated records; the new source topic must be replicated from" + " scratch"),
@@ -76,11 +79,12 @@ public enum FailureCode {
     UNSAFE_BATCH(
             true,
             "identify the producer of the batch on the source; if the batch is legitimate, raise"
-                    + " append.unpacked.max.bytes; otherwise delete it on the source with kafka-delete-records,"
-                    + " which also deletes all earlier records"),
+                    + " append.unpacked.max.bytes; a malformed batch cannot be replicated, and the partition fails"
+                    + " for as long as the source has it"),
     EPOCH_LIMIT(
             false,
-            "the topic has exhausted its leader epochs: stop it, recreate it on the source, and start it" + " again"),
+            "the topic has exhausted its leader epochs: stop it, move its clients to a new topic on the"
+                    + " source, and mirror that topic"),
     STATE_ROLLED_BACK(
             false,
             "the fence in the metadata log is newer than the state topic: restore the state topic with"
@@ -119,8 +123,9 @@ public enum FailureCode {
     /** The source removed tombstones before they were copied. */
     LONG_PAUSE(
             false,
-            "start the topic again with --overwrite-local to replicate it from scratch, or set"
-                    + " on.long.pause=ignore and run mirrorctl recover to keep keys that were deleted on the source"),
+            "while the source is available, start the topic again with --overwrite-local to replicate it"
+                    + " from scratch; or set on.long.pause=ignore and run mirrorctl recover to keep keys that were"
+                    + " deleted on the source"),
     TIERED_STORAGE(true, "set remote.storage.enable=false on the destination topic"),
     DESTINATION_DELETED(
             false, "the topic was deleted on the destination: stop it, then start it to replicate it from scratch"),

@@ -25,8 +25,8 @@ public final class MirrorSetting {
             SourceSettings.BOOTSTRAP,
             List.of(),
             SourceSettings::endpoints,
-            "instead of a profile: brokers of a source in plain text, `host:port`, comma-separated; `[v6]:port`."
-                    + " `create --source HOST:PORT` sets it; the daemons refuse it unless `sources.unlisted.allowed`");
+            "Alternative to a profile: brokers of a plaintext source as comma-separated `host:port` or `[v6]:port` entries."
+                    + " Set by `create --source HOST:PORT`; daemons reject it by default, see `sources.unlisted.allowed`");
     static final Setting<String> SOURCE_ADDRESS_MAP = TABLE.optional(
             "source.address.map",
             "",

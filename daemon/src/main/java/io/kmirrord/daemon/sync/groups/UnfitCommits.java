@@ -25,7 +25,9 @@ final class UnfitCommits {
     private static final Map<Errors, String> ADVICE = Map.of(
             Errors.TOPIC_AUTHORIZATION_FAILED, "grant the daemons' principal Read on the topic",
             Errors.OFFSET_METADATA_TOO_LARGE, "raise offset.metadata.max.bytes on the destination brokers",
-            Errors.INVALID_GROUP_ID, "a group with an empty id cannot be synced: delete its offsets on the source");
+            Errors.INVALID_GROUP_ID,
+                    "a group with an empty id cannot be synced: give its consumers a group id, then delete its"
+                            + " offsets on the source");
 
     /** @param group null: all groups */
     private record Part(@Nullable String group, String topic) {}

@@ -31,8 +31,8 @@ public record AllowedTopics(List<String> names) {
         for (String name : names) {
             if (!NAME.matcher(name).matches()) {
                 throw new IllegalArgumentException(OperationSettings.TOPICS_ALLOWED + "=" + text + ": '" + name
-                        + "' is no name of a topic; accepted: letters, digits, '.', '_', '-', and '*' for any "
-                        + "characters, such as orders,billing.*");
+                        + "' is not a valid topic name; accepted: letters, digits, '.', '_', '-', and '*' for any"
+                        + " characters, such as orders,billing.*");
             }
         }
         return new AllowedTopics(names);
