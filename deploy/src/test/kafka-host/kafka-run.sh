@@ -6,5 +6,8 @@ set -eu
 case $(basename "$0") in
 kafka-topics.sh) main=TopicCommand ;;
 kafka-consumer-groups.sh) main=consumer.group.ConsumerGroupCommand ;;
+kafka-acls.sh) main=AclCommand ;;
+kafka-get-offsets.sh) main=GetOffsetShell ;;
+kafka-transactions.sh) main=TransactionsCommand ;;
 esac
 exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*' "org.apache.kafka.tools.$main" "$@"

@@ -18,6 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("packages")
 final class GuidesIT {
     private static final String TOPIC = "orders";
+    private static final String EMPTY = "refunds";
+    private static final String MIRRORCTL = "mirrorctl --bootstrap-server kafka-1.east:9092 ";
+    private static final String DENY_WRITES = "kafka-acls.sh --bootstrap-server kafka-1.west:9092 --add"
+            + " --deny-principal 'User:*' --operation Write --topic orders";
     private static final TopicPartition FIRST = new TopicPartition(TOPIC, 0);
 
     @TempDir
@@ -39,28 +43,57 @@ final class GuidesIT {
             east.awaitSame(west, TOPIC);
 
             Guide.Event drill = () -> east.write(FIRST, 5, "drill");
-            operator.follow("runbooks/drill.md", Map.of("mirrorctl start west --topics orders --dry-run", drill));
+            operator.follow(
+                    "runbooks/drill.md",
+                    Map.of(
+                            "mirrorctl start west --topics orders --dry-run",
+                            drill,
+                            "mirrorctl start west --topics refunds --overwrite-local",
+                            () -> drillWithAnEmptyTopic(west, east)));
+            assertThat(east.read(EMPTY)).isEmpty();
             east.awaitSame(west, TOPIC);
 
             west.commitEnds("shop", TOPIC);
             east.awaitPrinted(east.tool("consumer-groups") + "--list", "shop");
-            String list = "mirrorctl --bootstrap-server kafka-1.east:9092 list";
+            String list = MIRRORCTL + "list";
             Guide.Event outage = () -> east.awaitPrinted(list, "no response from the source since");
             west.host().ok("systemctl kill --signal=KILL kafka");
-            operator.follow("runbooks/failover.md", Map.of("mirrorctl list", outage));
+            Guide.Event recovery = () -> {
+                west.host().ok("systemctl start kafka");
+                west.awaitServing();
+            };
+            operator.follow("runbooks/failover.md", Map.of("mirrorctl list", outage, DENY_WRITES, recovery));
+            west.awaitPrinted(west.tool("acls") + "--list", "operation=WRITE, permissionType=DENY");
 
             east.write(FIRST, 50, "after the failover");
-            west.host().ok("systemctl start kafka");
-            west.awaitServing();
             west.write(FIRST, 12, "written in the old source");
             Guide.install(west, true);
             operator.follow("runbooks/failback.md", Map.of());
             assertThat(west.read(TOPIC)).hasSize(350).contains("after the failover-49");
+            assertThat(west.host().ok(west.tool("acls") + "--list")).doesNotContain("DENY");
 
             west.write(FIRST, 50, "after the failback");
-            operator.follow("runbooks/planned-switch.md", Map.of());
+            // The operator repeats this step until replication and the group sync have caught up.
+            Guide.Event caughtUp = () -> {
+                east.awaitSame(west, TOPIC);
+                east.awaitPrinted(MIRRORCTL + "diff west --only topics,groups && echo exit-0", "exit-0");
+            };
+            operator.follow("runbooks/planned-switch.md", Map.of("mirrorctl diff west --only topics,groups", caughtUp));
             east.awaitSame(west, TOPIC);
             east.write(FIRST, 1, "after the switch");
+            west.awaitSame(east, TOPIC);
         }
+    }
+
+    /** Drills a full and an empty topic together: the first resumes, and the second fails. */
+    private static void drillWithAnEmptyTopic(KafkaHost west, KafkaHost east) throws Exception {
+        west.createTopic(EMPTY, 3);
+        east.host().ok(MIRRORCTL + "start west --topics refunds");
+        east.host().ok(MIRRORCTL + "failover west --topics orders,refunds --yes");
+        east.write(FIRST, 1, "second drill");
+        east.write(new TopicPartition(EMPTY, 0), 1, "second drill");
+        Tool start = east.host().run(MIRRORCTL + "start west --topics orders,refunds --confirm-loss 2");
+        assertThat(start.output()).contains("CUT_TO_EMPTY");
+        assertThat(start.exitCode()).isEqualTo(7);
     }
 }

@@ -46,7 +46,7 @@ final class SecurityGuideTest {
         Set<String> rows = new TreeSet<>();
         section("### At the destination")
                 .lines()
-                .filter(line -> line.startsWith("| ") && !line.startsWith("| right "))
+                .filter(line -> line.startsWith("| ") && !line.startsWith("| operation "))
                 .map(line -> line.split(" ?\\| ?", -1))
                 .forEach(cells -> addRow(rows, cells));
         Set<String> rights = AclCommands.resource("destination-rights.txt").stream()

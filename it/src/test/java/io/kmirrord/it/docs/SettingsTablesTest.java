@@ -65,6 +65,9 @@ final class SettingsTablesTest {
             }
         });
         assertThat(written).hasSizeGreaterThan(REQUIRED.size());
+        // Writing this default explicitly has a meaning of its own: it revokes inherited source addresses.
+        assertThat(written.remove("sources.unlisted.allowed"))
+                .isEqualTo(String.valueOf(DaemonConfig.of(REQUIRED).sources().unlistedAllowed()));
         assertThat(DaemonConfig.of(written)).isEqualTo(DaemonConfig.of(REQUIRED));
     }
 

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PermissionsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Path GUIDE =
-            Path.of("../docs/mirrorctl.md").toAbsolutePath().normalize();
+            Path.of("../docs/security.md").toAbsolutePath().normalize();
     private static final Pattern ROW =
             Pattern.compile("^\\| ([A-Z_]+) \\| ([^|]+) \\| [^|]+ \\| [^|]*?([A-Z_]+)[^A-Z|]*\\|$");
     private static final String PACER = "pacer";
@@ -209,7 +209,7 @@ class PermissionsIT {
         Map<String, String> table = new TreeMap<>();
         boolean here = false;
         for (String line : Files.readAllLines(GUIDE)) {
-            here = line.startsWith("#") ? line.equals("## Rights at the source") : here;
+            here = line.startsWith("#") ? line.equals("### At the source") : here;
             Matcher row = ROW.matcher(line);
             if (here && row.find()) {
                 table.put(row.group(1) + " " + row.group(2).trim(), row.group(3));
