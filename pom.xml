@@ -75,6 +75,9 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
+    <!-- Lint categories that JDK 17 does not accept or checks differently; see the profiles. -->
+    <javac.newer.lints/>
+
     <!-- Extra JVM arguments of one module's tests. -->
     <test.jvm.args/>
     <!-- The JUnit tag expression of the first tier: unit tests have no tag. .ci/shards lists the other tiers. -->
@@ -280,7 +283,7 @@
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-classfile,-options,-path</arg>
+              <arg>-Xlint:all,-processing,-classfile,-options,-path${javac.newer.lints}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/generated-sources/.*</arg>
@@ -475,6 +478,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- From JDK 18, "serial" also reports the fields of exceptions. Nothing uses Java serialization. -->
+      <id>jdk-18</id>
+      <activation>
+        <jdk>[18,)</jdk>
+      </activation>
+      <properties>
+        <javac.newer.lints>,-serial</javac.newer.lints>
+      </properties>
+    </profile>
     <profile>
       <!-- On a developer's machine the formatter fixes; where CI is set it only checks. -->
       <id>ci</id>
