@@ -3,6 +3,7 @@ package io.kmirrord.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.testkit.process.Jdks;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,9 +62,13 @@ final class PackagesIT {
                 .isRegularFile();
     }
 
+    private static String commitLine() throws IOException {
+        return "\ncommit " + Files.readString(Path.of("build-info/target/classes/io/kmirrord/commit.txt"));
+    }
+
     private void programsRun(Path bin, Path etc) throws IOException, InterruptedException {
         Tool version = Tool.run(JAVA, List.of(bin.resolve("mirrorctl").toString(), "--version"));
-        assertThat(version.output()).startsWith("mirrorctl 0.");
+        assertThat(version.output()).startsWith("mirrorctl 0.").endsWith(commitLine());
         assertThat(version.exitCode()).isZero();
         Path mirrorMaker = folder.resolve("mm2.properties");
         Files.writeString(mirrorMaker, "clusters=a,b\na->b.enabled=true\n");
@@ -98,6 +103,8 @@ final class PackagesIT {
                         + "\nhttp.listen=127.0.0.1:" + port + "\n");
         ProcessBuilder command = new ProcessBuilder(root.resolve("bin/kmirrord").toString(), settings.toString());
         command.environment().putAll(JAVA);
+        // Only newer JDKs warn about the native library that the daemon loads.
+        Jdks.find(25).ifPresent(home -> command.environment().put("JAVA_HOME", home.toString()));
         command.environment().put("STATE_DIRECTORY", folder.toString());
         Path log = folder.resolve("daemon.log");
         Process daemon =
@@ -110,7 +117,8 @@ final class PackagesIT {
             assertThat(served && daemon.isAlive()).as(Files.readString(log)).isTrue();
             assertThat(Files.readAllLines(Path.of("/proc", "" + daemon.pid(), "status")))
                     .contains("Umask:\t0077");
-            assertThat(Files.readString(log)).doesNotContain("ClassNotFound", "NoClassDef", "UnsatisfiedLink");
+            assertThat(Files.readString(log))
+                    .doesNotContain("ClassNotFound", "NoClassDef", "UnsatisfiedLink", "WARNING: ");
         } finally {
             daemon.destroy();
             assertThat(daemon.waitFor(20, TimeUnit.SECONDS)).isTrue();
