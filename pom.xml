@@ -75,8 +75,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <!-- Lint categories that JDK 17 does not accept or checks differently; see the profiles. -->
-    <javac.newer.lints/>
+    <javac.lint>all</javac.lint>
 
     <!-- Extra JVM arguments of one module's tests. -->
     <test.jvm.args/>
@@ -283,7 +282,7 @@
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-classfile,-options,-path${javac.newer.lints}</arg>
+              <arg>-Xlint:${javac.lint},-processing,-classfile,-options,-path</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/generated-sources/.*</arg>
@@ -479,13 +478,16 @@
 
   <profiles>
     <profile>
-      <!-- From JDK 18, "serial" also reports the fields of exceptions. Nothing uses Java serialization. -->
-      <id>jdk-18</id>
+      <!--
+        Warnings are errors, so a newer JDK gets the lint categories of JDK 17 and no others. "serial" is left out: from JDK 18 it also
+        reports the fields of exceptions, which are never serialized here.
+      -->
+      <id>newer-jdk</id>
       <activation>
         <jdk>[18,)</jdk>
       </activation>
       <properties>
-        <javac.newer.lints>,-serial</javac.newer.lints>
+        <javac.lint>auxiliaryclass,cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,text-blocks,try,unchecked,varargs</javac.lint>
       </properties>
     </profile>
     <profile>

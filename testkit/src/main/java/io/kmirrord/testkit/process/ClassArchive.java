@@ -98,6 +98,8 @@ final class ClassArchive {
         List<String> command = List.of(
                 java.toString(),
                 "-Xshare:dump",
+                // JDK 25 logs an error if this option differs from that of the process.
+                "--enable-native-access=ALL-UNNAMED",
                 "-XX:+UseSerialGC",
                 "-XX:SharedClassListFile=" + list,
                 "-XX:SharedArchiveFile=" + draft,

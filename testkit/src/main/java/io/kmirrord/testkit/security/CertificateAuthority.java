@@ -48,7 +48,9 @@ public final class CertificateAuthority {
             Certificate root = authority.read(authority.store).getCertificate(ALIAS);
             trusted.setCertificateEntry(ALIAS, root);
             authority.write(trusted, authority.trustStore());
-            Files.writeString(authority.trustPem(), pem("CERTIFICATE", root.getEncoded()));
+            // Independent of the umask: the daemon rejects a trust store that its group can write.
+            authority.replace(
+                    authority.trustPem(), pem("CERTIFICATE", root.getEncoded()).getBytes(StandardCharsets.US_ASCII));
             return authority;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

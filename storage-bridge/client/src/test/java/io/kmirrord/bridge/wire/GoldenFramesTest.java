@@ -24,7 +24,9 @@ class GoldenFramesTest {
         if (Boolean.getBoolean("golden.write")) {
             Files.writeString(FILE, text);
         }
-        assertThat(text.toString()).isEqualTo(Files.readString(FILE));
+        // The order of permitted subclasses depends on the compiler.
+        assertThat(text.toString().split("(?m)^# ", -1))
+                .containsExactlyInAnyOrder(Files.readString(FILE).split("(?m)^# ", -1));
     }
 
     @Test
