@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.kmirrord</groupId>
+      <artifactId>kmirrord-bridge-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kmirrord</groupId>
       <artifactId>kmirrord-state-topic</artifactId>
     </dependency>
     <dependency>

@@ -54,7 +54,7 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule wireAndClientNeedTheJdkOnly = noClasses()
             .that()
-            .resideInAnyPackage("io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..")
+            .resideInAnyPackage("io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..", "io.kmirrord.bridge.files..")
             .and()
             .haveSimpleNameNotEndingWith("Test")
             .should()
@@ -94,6 +94,15 @@ final class ArchitectureTest {
             .resideInAnyPackage(
                     "io.kmirrord.daemon..", "io.kmirrord.protocol..", "io.kmirrord.testkit..", "io.kmirrord.lab..")
             .because("the package of operators has no launcher of brokers");
+
+    @ArchTest
+    static final ArchRule cliSharesOnlyTheFileReaderWithTheBridge = noClasses()
+            .that()
+            .resideInAPackage("io.kmirrord.cli..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..")
+            .because("only the daemon on a broker's host uses the bridge socket");
 
     @ArchTest
     static final ArchRule nobodySleeps = noClasses()
