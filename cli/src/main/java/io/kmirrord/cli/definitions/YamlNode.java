@@ -1,26 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.definitions;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
+import io.kmirrord.bridge.files.OperatorFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.yaml.snakeyaml.LoaderOptions;
 
 /**
- * A value of a YAML document, with the line where it stands. Keys that a map has twice are both there. Immutable.
+ * A value of a YAML or JSON document, with its line. A map keeps both values of a duplicate key. Immutable.
  *
  * @param line counted from 1
  * @param key in the map that holds the value; empty elsewhere
  * @param text of a scalar, as it is written: also of numbers and of true and false; of an alias its name
  * @param children values of a map or a list, in order
  */
-record YamlNode(Kind kind, int line, String key, String text, List<YamlNode> children) {
+public record YamlNode(Kind kind, int line, String key, String text, List<YamlNode> children) {
     /** Forms of a value. */
-    enum Kind {
+    public enum Kind {
         TEXT,
         /** No value, or {@code null}. */
         NOTHING,
@@ -33,27 +37,53 @@ record YamlNode(Kind kind, int line, String key, String text, List<YamlNode> chi
     /**
      * Reads a document.
      *
-     * @throws IllegalArgumentException saying where it is no YAML, or more than one document
+     * @throws IllegalArgumentException with the position of invalid YAML, or of a second document
      */
     static YamlNode read(String document) {
-        try (var parser = new YAMLFactory().createParser(document)) {
-            var root =
-                    parser.nextToken() == null ? new YamlNode(Kind.NOTHING, 1, "", "", List.of()) : value(parser, "");
-            if (parser.nextToken() != null) {
-                throw new IllegalArgumentException(
-                        "line " + parser.currentTokenLocation().getLineNr()
-                                + ": a second document begins; accepted: one in a file");
-            }
-            return root;
+        List<YamlNode> documents;
+        try {
+            documents = documents(yaml(), document);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("it is no YAML: " + e.getOriginalMessage(), e);
-        } catch (IOException e) {
-            throw new UncheckedIOException("a text in memory cannot be read", e);
+            throw new IllegalArgumentException("invalid YAML: " + e.getOriginalMessage(), e);
         }
+        if (documents.size() > 1) {
+            throw new IllegalArgumentException("line " + documents.get(1).line()
+                    + ": a second YAML document starts; list all mirrors in one document");
+        }
+        return documents.isEmpty() ? new YamlNode(Kind.NOTHING, 1, "", "", List.of()) : documents.get(0);
+    }
+
+    /** Returns a parser factory for YAML up to the size limit of operators' files. */
+    public static JsonFactory yaml() {
+        LoaderOptions options = new LoaderOptions();
+        options.setCodePointLimit(OperatorFiles.MAX_BYTES);
+        return new YAMLFactory().rebuild().loaderOptions(options).build();
+    }
+
+    /**
+     * Reads every document that is not empty.
+     *
+     * @throws JsonProcessingException whose message can quote the text
+     */
+    public static List<YamlNode> documents(JsonFactory format, String text) throws JsonProcessingException {
+        List<YamlNode> documents = new ArrayList<>();
+        try (JsonParser parser = format.createParser(text)) {
+            while (parser.nextToken() != null) {
+                YamlNode document = value(parser, "");
+                if (document.kind() != Kind.NOTHING) {
+                    documents.add(document);
+                }
+            }
+        } catch (JsonProcessingException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read a text in memory", e);
+        }
+        return documents;
     }
 
     /** Reads the value whose first token is the present one. */
-    private static YamlNode value(YAMLParser parser, String key) throws IOException {
+    private static YamlNode value(JsonParser parser, String key) throws IOException {
         var line = parser.currentTokenLocation().getLineNr();
         var children = new ArrayList<YamlNode>();
         if (parser.currentToken() == JsonToken.START_OBJECT) {
@@ -70,7 +100,7 @@ record YamlNode(Kind kind, int line, String key, String text, List<YamlNode> chi
             }
             return new YamlNode(Kind.LIST, line, key, "", children);
         }
-        var kind = parser.isCurrentAlias()
+        var kind = parser instanceof YAMLParser yaml && yaml.isCurrentAlias()
                 ? Kind.ALIAS
                 : parser.currentToken() == JsonToken.VALUE_NULL ? Kind.NOTHING : Kind.TEXT;
         return new YamlNode(kind, line, key, parser.getText(), children);

@@ -1,35 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.io.CliError;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.TreeMap;
 
 /** Reads settings from files and arguments. Stateless. */
 final class PropertyFiles {
     private PropertyFiles() {}
 
     /**
-     * Reads a file of properties, UTF-8.
+     * Reads a file of properties.
      *
      * @throws io.kmirrord.cli.io.CliException BAD_FILE, FILE_DENIED
      */
     static Map<String, String> read(Path file) {
-        var properties = TextFiles.read(file, () -> {
-            var read = new Properties();
-            try (var reader = Files.newBufferedReader(file)) {
-                read.load(reader);
-            }
-            return read;
-        });
-        var values = new TreeMap<String, String>();
-        properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));
-        return values;
+        return TextFiles.read(file, () -> OperatorFiles.properties(OperatorFiles.text(file)));
     }
 
     /**

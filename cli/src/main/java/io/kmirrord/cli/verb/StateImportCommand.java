@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.report.StateReport;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.Writer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +35,14 @@ final class StateImportCommand extends ClusterVerb {
         if (!Files.isRegularFile(file)) {
             throw CliError.BAD_FILE.with(file, "no such file");
         }
-        try (var in = Files.newBufferedReader(file);
+        // A file that is not text is rejected before the state topic is created.
+        TextFiles.read(file, () -> {
+            try (InputStream bytes = Files.newInputStream(file)) {
+                return OperatorFiles.stream(bytes).transferTo(Writer.nullWriter());
+            }
+        });
+        try (InputStream bytes = Files.newInputStream(file);
+                var in = OperatorFiles.stream(bytes);
                 var destination = open(true)) {
             return print(new StateReport("imported", file.toString(), destination.importFrom(in, force)));
         } catch (AccessDeniedException e) {

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.bridge.files.FileFormatException;
+import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.io.CliError;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
@@ -19,19 +18,17 @@ final class TextFiles {
     }
 
     /**
-     * Reads a file, UTF-8.
+     * Reads a file.
      *
      * @param file {@code -} for stdin
      * @throws io.kmirrord.cli.io.CliException BAD_FILE, FILE_DENIED
      */
     static String read(String file) {
-        return read(file, () -> {
-            var bytes = file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        });
+        return read(
+                file,
+                () -> file.equals("-")
+                        ? OperatorFiles.text(OperatorFiles.bytes(System.in))
+                        : OperatorFiles.text(Path.of(file)));
     }
 
     /** As {@link #read(String)}, for whatever the function makes of the file. */
@@ -39,11 +36,13 @@ final class TextFiles {
         try {
             return reading.run();
         } catch (NoSuchFileException e) {
-            throw CliError.BAD_FILE.with(file, "there is none");
+            throw CliError.BAD_FILE.withRemedy("check the path, then retry", file, "the file does not exist");
         } catch (AccessDeniedException e) {
             throw CliError.FILE_DENIED.with(file);
+        } catch (FileFormatException e) {
+            throw CliError.BAD_FILE.withRemedy(e.remedy(), file, e.reason());
         } catch (IOException | IllegalArgumentException e) {
-            throw CliError.BAD_FILE.with(file, String.valueOf(e));
+            throw CliError.BAD_FILE.with(file, e.getMessage());
         }
     }
 }

@@ -248,7 +248,7 @@ final class ApplyCommandTest {
         } finally {
             System.setIn(before);
         }
-        refused(cluster, cluster.run("apply", "-f", dir.resolve("no").toString()), CliError.BAD_FILE, "there is none");
+        refused(cluster, cluster.run("apply", "-f", dir.resolve("no").toString()), CliError.BAD_FILE, "does not exist");
         refused(cluster, cluster.run("apply", "-f", dir.toString()), CliError.BAD_FILE, dir.toString());
     }
 

@@ -160,7 +160,7 @@ final class CreateCommandTest {
                 cluster,
                 cluster.run("create", "west", "--config", dir.resolve("no").toString()),
                 CliError.BAD_FILE,
-                "there is none");
+                "does not exist");
         refused(
                 cluster,
                 cluster.run("create", "west", "--source", "a:1", "--timeout", "1 day"),

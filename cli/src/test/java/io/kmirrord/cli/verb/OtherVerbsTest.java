@@ -340,7 +340,7 @@ final class OtherVerbsTest {
                 cluster,
                 cluster.run("list", "--command-config", dir.resolve("no").toString()),
                 CliError.BAD_FILE,
-                "there is none");
+                "does not exist");
     }
 
     @Test

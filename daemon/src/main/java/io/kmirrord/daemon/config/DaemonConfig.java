@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.config;
 
+import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.SettingsReader;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 
 /** Everything that the properties file of a daemon says. Immutable. */
 public record DaemonConfig(
@@ -39,17 +36,17 @@ public record DaemonConfig(
     }
 
     /**
-     * Reads a properties file in UTF-8.
+     * Reads a properties file.
      *
      * @param environment of the process; STATE_DIRECTORY, where a systemd unit may keep files, is the default of data.dir
      * @throws SettingsException with every problem, also when the file cannot be read
      */
     public static DaemonConfig read(Path file, Map<String, String> environment) throws SettingsException {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            properties.load(reader);
-        } catch (IOException | IllegalArgumentException e) {
-            throw new SettingsException(List.of(file + " cannot be read: " + e));
+        Map<String, String> properties;
+        try {
+            properties = OperatorFiles.properties(OperatorFiles.text(file));
+        } catch (IOException e) {
+            throw new SettingsException(List.of(OperatorFiles.explain(file, e)));
         }
         Map<String, String> values = new LinkedHashMap<>();
         String stateDirectory = environment.getOrDefault("STATE_DIRECTORY", "");
@@ -57,7 +54,7 @@ public record DaemonConfig(
             // Of several, separated by colons, the first one.
             values.put(DaemonSetting.DATA_DIR.key(), stateDirectory.split(":", 2)[0]);
         }
-        properties.stringPropertyNames().forEach(name -> values.put(name, properties.getProperty(name)));
+        values.putAll(properties);
         return of(values);
     }
 }

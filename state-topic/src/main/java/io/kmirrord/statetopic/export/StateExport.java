@@ -142,7 +142,9 @@ public final class StateExport {
             List<StateRecord> records = new ArrayList<>();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;
-                records.add(format.record(line));
+                if (!line.isBlank()) {
+                    records.add(format.record(line));
+                }
             }
             if (records.size() != header.records()) {
                 throw new IOException("the header declares " + Plural.of(header.records(), "record")

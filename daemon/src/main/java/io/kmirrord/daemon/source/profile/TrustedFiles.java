@@ -2,16 +2,18 @@
 package io.kmirrord.daemon.source.profile;
 
 import com.sun.security.auth.module.UnixSystem;
+import io.kmirrord.bridge.files.FileFormatException;
+import io.kmirrord.bridge.files.OperatorFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -20,7 +22,6 @@ import java.util.TreeMap;
  * either. Remembers which files were read, and a digest of their content. Confined to one thread; blocks.
  */
 final class TrustedFiles {
-    private static final int MOST_BYTES = 1 << 20;
     private static final int BY_GROUP_OR_OTHERS = 0022;
     private static final int READ_BY_OTHERS = 0004;
     private static final int PERMISSIONS = 07777;
@@ -71,10 +72,7 @@ final class TrustedFiles {
     byte[] read(Path file, boolean secret) {
         check(file, secret);
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(MOST_BYTES + 1);
-            if (content.length > MOST_BYTES) {
-                throw new IllegalArgumentException(file + " is larger than " + MOST_BYTES + " bytes");
-            }
+            byte[] content = OperatorFiles.bytes(in);
             digest.update(file.toString().getBytes(StandardCharsets.UTF_8));
             digest.update(content);
             return content;
@@ -84,15 +82,13 @@ final class TrustedFiles {
     }
 
     private static IllegalArgumentException unreadable(Path file, IOException problem) {
-        if (problem instanceof NoSuchFileException) {
-            return new IllegalArgumentException("there is no " + file, problem);
-        }
-        return problem instanceof AccessDeniedException
-                ? new IllegalArgumentException(
-                        file + " may not be read by the daemon: chown root:kmirrord and chmod 640 it, and let the group"
-                                + " into its folder",
-                        problem)
-                : new IllegalArgumentException(file + " cannot be read: " + problem, problem);
+        return new IllegalArgumentException(
+                problem instanceof AccessDeniedException
+                        ? "cannot read " + file
+                                + ": permission denied; run chown root:kmirrord and chmod 640 on the file,"
+                                + " and grant the group access to its directory"
+                        : OperatorFiles.explain(file, problem),
+                problem);
     }
 
     /**
@@ -103,7 +99,7 @@ final class TrustedFiles {
      */
     void check(Path file, boolean secret) {
         // Before anything is read: what is written meanwhile is noticed.
-        stamps.put(file, stamp(file));
+        stamps.putIfAbsent(file, stamp(file));
         int owner;
         int mode;
         try {
@@ -114,31 +110,36 @@ final class TrustedFiles {
         }
         String has = " (mode " + Integer.toOctalString(mode) + ")";
         if (owner != 0 && owner != ownUser) {
-            throw new IllegalArgumentException(file + " belongs to user " + owner
-                    + ", who could change where the daemon logs in; accepted: root, or the daemon's user: chown root:kmirrord"
-                    + " it");
+            throw new IllegalArgumentException(file + " is owned by user " + owner
+                    + ", who could redirect the daemon's credentials; the owner must be root or the daemon's user: run"
+                    + " chown root:kmirrord " + file);
         }
         if ((mode & BY_GROUP_OR_OTHERS) != 0) {
             throw new IllegalArgumentException(
-                    file + " can be changed by its group or by everybody" + has + ": chmod g-w,o-w it");
+                    file + " is writable by its group or by all users" + has + ": run chmod g-w,o-w " + file);
         }
         if (secret && (mode & READ_BY_OTHERS) != 0) {
             throw new IllegalArgumentException(
-                    file + " holds a credential and can be read by everybody" + has + ": chmod 640 it");
+                    file + " contains credentials and is readable by all users" + has + ": run chmod 640 " + file);
         }
     }
 
-    /** Reads a file of one line, such as a password, without the line's end. */
+    /** Reads a file of one line, such as a password, without line endings. Spaces are part of the value. */
     String line(Path file) {
-        String text = new String(read(file, true), StandardCharsets.UTF_8);
-        String line = text.endsWith("\r\n")
-                ? text.substring(0, text.length() - 2)
-                : text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
-        if (line.isEmpty() || line.contains("\n")) {
-            throw new IllegalArgumentException(
-                    file + " has " + (line.isEmpty() ? "no line" : "several lines") + "; accepted: one");
+        List<String> lines;
+        try {
+            lines = OperatorFiles.text(read(file, true))
+                    .lines()
+                    .filter(line -> !line.isEmpty())
+                    .toList();
+        } catch (FileFormatException e) {
+            throw unreadable(file, e);
         }
-        return line;
+        if (lines.size() != 1) {
+            throw new IllegalArgumentException(file + (lines.isEmpty() ? " is empty" : " has several lines")
+                    + "; write only the secret to the file, on one line");
+        }
+        return lines.get(0);
     }
 
     private static String stamp(Path file) {

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.agent;
 
+import io.kmirrord.bridge.files.OperatorFiles;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Properties;
 
 /**
  * Settings as the {@code -javaagent} option gives them. Stateless.
@@ -38,13 +35,11 @@ final class AgentSettings {
     }
 
     private static Map<String, String> file(Path path) throws IOException {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(path, StandardCharsets.UTF_8)) {
-            properties.load(reader);
+        try {
+            return OperatorFiles.properties(OperatorFiles.text(path));
+        } catch (IOException e) {
+            throw new IOException(OperatorFiles.explain(path, e), e);
         }
-        Map<String, String> settings = new HashMap<>();
-        properties.stringPropertyNames().forEach(key -> settings.put(key, properties.getProperty(key)));
-        return settings;
     }
 
     /** A part without {@code =} belongs to the value before it, which may be a list. */
@@ -59,7 +54,7 @@ final class AgentSettings {
             } else if (!last.isEmpty()) {
                 settings.merge(last, part.trim(), (before, more) -> before + "," + more);
             } else if (!part.isBlank()) {
-                throw new IllegalArgumentException("agent argument '" + argument
+                throw new IllegalArgumentException("invalid agent argument '" + argument
                         + "'; accepted: the absolute path of a properties file, or key=value,key=value");
             }
         }

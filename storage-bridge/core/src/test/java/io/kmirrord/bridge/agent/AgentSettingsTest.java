@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class AgentSettingsTest {
     @TempDir
@@ -36,6 +39,21 @@ final class AgentSettingsTest {
         Path file = dir.resolve("bridge.properties");
         Files.writeString(file, "# comment\nsocket.path = /tmp/b.sock\ndisk.floor.bytes=0\n");
         assertThat(read(file.toString())).isEqualTo(Map.of("socket.path", "/tmp/b.sock", "disk.floor.bytes", "0"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, false", "ISO-8859-1, false"})
+    void theEncodingOfTheFileDoesNotMatter(String charset, boolean mark) throws IOException {
+        String text = (mark ? "\uFEFF" : "") + "socket.path=/tmp/b.sock\r\n# Zürich\r\n";
+        Path file = Files.writeString(dir.resolve("bridge.properties"), text, Charset.forName(charset));
+        assertThat(read(file.toString())).isEqualTo(Map.of("socket.path", "/tmp/b.sock"));
+    }
+
+    @Test
+    void anEndlessFileDoesNotExhaustTheHeapOfTheBroker() {
+        assertThatThrownBy(() -> read("/dev/zero"))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("cannot read /dev/zero: the file is larger than the limit of 4 MiB");
     }
 
     @Test
