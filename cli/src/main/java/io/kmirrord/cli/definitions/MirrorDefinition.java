@@ -2,6 +2,7 @@
 package io.kmirrord.cli.definitions;
 
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.settings.Spelling;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,6 @@ public record MirrorDefinition(
             config.remove(SourceSettings.BOOTSTRAP);
         }
         config.put(SourceSettings.keyOf(source), source);
-        return config;
+        return Spelling.canonical(config);
     }
 }

@@ -108,7 +108,7 @@ public final class MirrorsFile {
         problem(
                 source == null ? mirror : source,
                 "mirror " + mirror.key() + " has no '" + SOURCE
-                        + "'; accepted: the name of a source profile, or HOST:PORT[,HOST:PORT] of a source in plain text");
+                        + "'; accepted: the name of a source profile, or HOST:PORT[,HOST:PORT] of a plaintext source");
         return ANY_SOURCE;
     }
 
@@ -131,9 +131,11 @@ public final class MirrorsFile {
         var settings = new TreeMap<String, String>();
         fields(node, "'" + SETTINGS + "' of " + mirror, null).forEach((key, value) -> {
             if (key.equals(SourceSettings.PROFILE) || key.equals(SourceSettings.BOOTSTRAP)) {
-                problem(value, key + " is no setting here; accepted: '" + SOURCE + "' of the mirror");
+                problem(
+                        value,
+                        key + " is not allowed in '" + SETTINGS + "'; use the '" + SOURCE + "' field of the mirror");
             } else {
-                settings.put(key, text(value, key, "a value; without the line the default holds"));
+                settings.put(key, text(value, key, "a value; remove the line to use the default"));
             }
         });
         return settings;
@@ -151,7 +153,7 @@ public final class MirrorsFile {
         for (var item : node.children()) {
             var pattern = text(item, "an entry of '" + node.key() + "' of " + mirror, PATTERNS);
             if (pattern.contains(",")) {
-                problem(item, "'" + pattern + "' has a comma; accepted: each pattern as an entry of its own");
+                problem(item, "'" + pattern + "' has a comma; accepted: one pattern per list entry");
             } else if (item.kind() == Kind.TEXT) {
                 check(item, never);
             }
@@ -203,7 +205,7 @@ public final class MirrorsFile {
             }
             var first = fields.putIfAbsent(field.key(), field);
             if (first != null) {
-                problem(field, what + " has '" + field.key() + "' twice, first in line " + first.line());
+                problem(field, what + " has '" + field.key() + "' twice, first on line " + first.line());
             }
         }
         return fields;
@@ -213,7 +215,7 @@ public final class MirrorsFile {
         return switch (node.kind()) {
             case TEXT -> "'" + node.text() + "'";
             case NOTHING -> "empty";
-            case ALIAS -> "the alias *" + node.text() + ", and aliases are not read";
+            case ALIAS -> "the alias *" + node.text() + ", and YAML aliases are not supported";
             case LIST -> "a list";
             case MAP -> "a map";
         };

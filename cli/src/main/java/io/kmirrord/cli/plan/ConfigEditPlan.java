@@ -5,6 +5,7 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.settings.Spelling;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 public record ConfigEditPlan(
         String mirror, Map<String, String> set, List<String> unset, PatternEdit includes, PatternEdit excludes) {
     public ConfigEditPlan {
+        set = Spelling.canonical(set);
         for (var key : unset) {
             if (set.containsKey(key)) {
                 throw CliError.CONTRADICTION.with("--set " + key, "--unset " + key);

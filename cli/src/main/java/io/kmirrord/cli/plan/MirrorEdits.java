@@ -3,6 +3,7 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.settings.Spelling;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -42,7 +43,7 @@ final class MirrorEdits {
             List<String> excludes,
             long nowMs) {
         return new RecordValue.Mirror(
-                checked(mirror, config),
+                checked(mirror, config, present.config()),
                 includes,
                 excludes,
                 present.started().stream().filter(includes::contains).toList(),
@@ -58,11 +59,15 @@ final class MirrorEdits {
      * @throws io.kmirrord.cli.io.CliException SOURCE_MISSING; BAD_SETTINGS with every problem
      */
     static Map<String, String> checked(String mirror, Map<String, String> config) {
+        return checked(mirror, Spelling.canonical(config), Map.of());
+    }
+
+    private static Map<String, String> checked(String mirror, Map<String, String> config, Map<String, String> stored) {
         if (config.getOrDefault(SourceSettings.PROFILE, "").isBlank()
                 && config.getOrDefault(SourceSettings.BOOTSTRAP, "").isBlank()) {
             throw CliError.SOURCE_MISSING.with(mirror);
         }
-        var problems = SettingsCheck.problems(config);
+        var problems = SettingsCheck.problems(config, stored);
         if (!problems.isEmpty()) {
             var lines = new StringBuilder();
             problems.forEach(

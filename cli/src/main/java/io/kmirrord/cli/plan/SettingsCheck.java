@@ -4,12 +4,14 @@ package io.kmirrord.cli.plan;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.settings.TopicConfigValues;
 import io.kmirrord.statetopic.AclScope;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Checks the settings of a mirror, with the patterns in them. Pure. */
 public final class SettingsCheck {
@@ -17,6 +19,19 @@ public final class SettingsCheck {
 
     /** Returns what is wrong, one line each, which begins with the setting's key; empty if all can be used. */
     public static List<String> problems(Map<String, String> config) {
+        return problems(config, Map.of());
+    }
+
+    /** As {@link #problems(Map)}; a topic config that is already stored does not block a change of other settings. */
+    static List<String> problems(Map<String, String> config, Map<String, String> stored) {
+        Map<String, String> changed = new TreeMap<>(config);
+        changed.entrySet().removeAll(stored.entrySet());
+        List<String> problems = new ArrayList<>(ofSettings(config));
+        problems.addAll(TopicConfigValues.problems(changed));
+        return problems;
+    }
+
+    private static List<String> ofSettings(Map<String, String> config) {
         try {
             var settings = MirrorSettings.parse(config);
             var problems = new ArrayList<String>();

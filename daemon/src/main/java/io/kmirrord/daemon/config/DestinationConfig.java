@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.config;
 
 import io.kmirrord.statemachine.settings.SettingsReader;
+import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -23,6 +24,10 @@ public record DestinationConfig(
     static DestinationConfig from(SettingsReader settings) {
         Map<String, Object> client = new HashMap<>(settings.get(DaemonSetting.KAFKA));
         client.put("bootstrap.servers", String.join(",", settings.get(DaemonSetting.BOOTSTRAP_SERVERS)));
+        SourceSettings.checkListeners(
+                settings,
+                "kafka.security.protocol",
+                String.valueOf(client.getOrDefault("security.protocol", "PLAINTEXT")));
         Path data = settings.get(DaemonSetting.DATA_DIR);
         return new DestinationConfig(
                 client,

@@ -54,7 +54,8 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule wireAndClientNeedTheJdkOnly = noClasses()
             .that()
-            .resideInAnyPackage("io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..", "io.kmirrord.bridge.files..")
+            .resideInAnyPackage(
+                    "io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..", "io.kmirrord.bridge.files..")
             .and()
             .haveSimpleNameNotEndingWith("Test")
             .should()

@@ -125,7 +125,7 @@ class SecuredSourceIT {
         assertThat(Poll.until(
                         SOON,
                         () -> fixture.notSynced()
-                                .contains("there is no " + profiles().dir())))
+                                .contains("cannot read " + profiles().dir())))
                 .as("a host without the profile is reported before a partition is there")
                 .isTrue();
         profiles().write("west", profile(SecuredListeners.PASSWORD));

@@ -50,7 +50,7 @@ public record AclRule(String resourceType, String resourceName, String operation
         int rules = (fields.length - 1) / SEPARATORS;
         if (rules == 0 || fields.length != rules * SEPARATORS + 1) {
             throw new IllegalArgumentException("'" + text + "' has " + (fields.length - 1)
-                    + " semicolons, where each rule has 4; accepted: " + FORM);
+                    + " semicolons, but each rule needs 4; accepted: " + FORM);
         }
         List<AclRule> found = new ArrayList<>();
         String type = fields[0];
@@ -60,7 +60,7 @@ public record AclRule(String resourceType, String resourceName, String operation
             int comma = rule + 1 == rules ? last.length() : last.lastIndexOf(',');
             if (comma < 0) {
                 throw new IllegalArgumentException("'" + last
-                        + "' is a principal and the next rule's resource type, with a comma between them; accepted: "
+                        + "' has no comma between the principal and the next rule's resource type; accepted: "
                         + FORM);
             }
             found.add(new AclRule(
@@ -76,7 +76,7 @@ public record AclRule(String resourceType, String resourceName, String operation
 
     private static String given(String what, String text) {
         if (text.isBlank()) {
-            throw new IllegalArgumentException("'' is no " + what + "; accepted: " + FORM + "; * means any");
+            throw new IllegalArgumentException("the " + what + " is empty; accepted: " + FORM + "; * means any");
         }
         return text.trim();
     }
@@ -88,8 +88,8 @@ public record AclRule(String resourceType, String resourceName, String operation
         }
         String never = what.equals("resource type")
                         && Arrays.asList("CLUSTER", "DELEGATION_TOKEN", "USER").contains(word)
-                ? " is never synced, as it is a right on the whole cluster"
-                : " is no " + what;
+                ? " is never synced, because it grants cluster-wide permissions"
+                : " is not a valid " + what;
         throw new IllegalArgumentException("'" + text.trim() + "'" + never + "; accepted: "
                 + String.join(", ", accepted).toLowerCase(Locale.ROOT).replace('_', '-') + ", or * for any");
     }

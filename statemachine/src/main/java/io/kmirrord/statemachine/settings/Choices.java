@@ -16,7 +16,7 @@ final class Choices {
      */
     static <E extends Enum<E>> E of(String text, Class<E> type) {
         for (E value : type.getEnumConstants()) {
-            if (word(value).equals(text)) {
+            if (word(value).equalsIgnoreCase(text)) {
                 return value;
             }
         }
@@ -29,8 +29,8 @@ final class Choices {
      * @throws IllegalArgumentException naming the text and what is accepted
      */
     static boolean bool(String text) {
-        if (text.equals("true") || text.equals("false")) {
-            return text.equals("true");
+        if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
+            return text.equalsIgnoreCase("true");
         }
         throw new IllegalArgumentException("'" + text + "'; accepted: true, false");
     }

@@ -58,7 +58,7 @@ public record ConfigSettings(
         String remote = overrides.get(REMOTE_STORAGE);
         if (remote != null && !remote.equals("false")) {
             reader.problem("topic.config." + REMOTE_STORAGE + " = '" + remote
-                    + "'; accepted: false, as the log of a mirror topic is all of it");
+                    + "'; accepted: false, because mirror topics do not support tiered storage");
         }
         return new ConfigSettings(
                 overrides,

@@ -57,7 +57,7 @@ public final class SettingsReader {
                 return value;
             }
         } catch (NumberFormatException e) {
-            problem(key, text, "a whole number from " + min + " to " + max);
+            problem(key, text, "a whole number" + unit(key) + " from " + min + " to " + max);
             return otherwise;
         }
         problem(key, text, "from " + min + " to " + max);
@@ -124,6 +124,13 @@ public final class SettingsReader {
         if (!problems.isEmpty()) {
             throw new SettingsException(problems);
         }
+    }
+
+    private static String unit(String key) {
+        if (key.endsWith(".ms")) {
+            return " of milliseconds";
+        }
+        return key.endsWith(".bytes") ? " of bytes" : "";
     }
 
     private void missing(String key) {

@@ -3,6 +3,7 @@ package io.kmirrord.statemachine.settings;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +30,11 @@ public record SourceSettings(
     public static final String WHERE = "bootstrap.servers of its profile, or " + BOOTSTRAP + " of the mirror";
 
     private static final Pattern ENDPOINT = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^\\s:,=\\[\\]]+):([0-9]{1,5})");
+    /** Kafka's clients accept a listener name before each address, and ignore it. */
+    private static final Pattern LISTENER = Pattern.compile("^[a-zA-Z][a-zA-Z0-9_-]*://");
+
+    private static final Pattern TLS_LISTENER = Pattern.compile("(?i)(^|[\\s,])(SASL_)?SSL://");
+    private static final Pattern SECURED_LISTENER = Pattern.compile("(?i)(^|[\\s,])(SSL|SASL_SSL|SASL_PLAINTEXT)://");
     private static final int MAX_PORT = 65_535;
 
     public SourceSettings {
@@ -42,10 +48,15 @@ public record SourceSettings(
             reader.problem(PROFILE + " and " + BOOTSTRAP + " are " + (profile ? "both set" : "missing")
                     + "; accepted: one of them");
         }
+        if (hasSecuredListener(reader.optional(BOOTSTRAP, "", text -> text))) {
+            reader.problem(
+                    BOOTSTRAP + " names a TLS or SASL listener, but a source that is specified by address is"
+                            + " plaintext; create a source profile with security.protocol (docs/sources.md) and specify its name");
+        }
         if (profile && reader.isSet(MirrorSetting.SOURCE_ADDRESS_MAP.key())) {
             // It would lead logins to whoever a record names.
-            reader.problem(MirrorSetting.SOURCE_ADDRESS_MAP.key() + " is set beside " + PROFILE
-                    + "; accepted: address.map in the profile's file");
+            reader.problem(MirrorSetting.SOURCE_ADDRESS_MAP.key() + " cannot be combined with " + PROFILE
+                    + "; set address.map in the source profile instead");
         }
         return new SourceSettings(
                 reader.get(MirrorSetting.SOURCE_PROFILE),
@@ -67,16 +78,36 @@ public record SourceSettings(
     }
 
     /**
-     * Splits and checks a list of host:port.
+     * Splits and checks a list of host:port, and removes listener prefixes such as {@code PLAINTEXT://}.
      *
      * @throws IllegalArgumentException naming the one that is wrong
      */
     public static List<String> endpoints(String text) {
         List<String> endpoints = new ArrayList<>();
         for (String part : text.split(",", -1)) {
-            endpoints.add(endpoint(part.trim()));
+            endpoints.add(endpoint(LISTENER.matcher(part.trim()).replaceFirst("")));
         }
         return endpoints;
+    }
+
+    static boolean hasSecuredListener(String servers) {
+        return SECURED_LISTENER.matcher(servers).find();
+    }
+
+    /**
+     * Notes a problem if {@code bootstrap.servers} has a prefix such as {@code SSL://} while the connection is not encrypted:
+     * the operator expects TLS, and the prefix does not enable it.
+     *
+     * @param protocolKey the setting that enables TLS
+     * @param protocol its value
+     */
+    public static void checkListeners(SettingsReader reader, String protocolKey, String protocol) {
+        String servers = reader.optional("bootstrap.servers", "", text -> text);
+        if (TLS_LISTENER.matcher(servers).find()
+                && !protocol.toUpperCase(Locale.ROOT).endsWith("SSL")) {
+            reader.problem("bootstrap.servers names a TLS listener, but " + protocolKey + " is " + protocol + "; set "
+                    + protocolKey + " to SSL or SASL_SSL, or remove the prefix");
+        }
     }
 
     private static String endpoint(String text) {

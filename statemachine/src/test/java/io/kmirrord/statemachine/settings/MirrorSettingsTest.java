@@ -56,7 +56,7 @@ final class MirrorSettingsTest {
                 .containsExactly("source.profile and source.bootstrap.servers are both set; accepted: one of them");
         assertThat(problems(Map.of("source.profile", "west", "source.address.map", "a:1=b:1")))
                 .containsExactly(
-                        "source.address.map is set beside source.profile; accepted: address.map in the profile's file");
+                        "source.address.map cannot be combined with source.profile; set address.map in the source profile instead");
     }
 
     @ParameterizedTest
@@ -143,8 +143,7 @@ final class MirrorSettingsTest {
                         "on.source.shrink: 'never'; accepted: delay, apply, keep",
                         "topic.properties.exclude: 'a,,b'; accepted: keys of topic configs, comma-separated, such as "
                                 + "segment.bytes",
-                        "topic.config.remote.storage.enable = 'true'; accepted: false, as the log of a mirror topic is "
-                                + "all of it");
+                        "topic.config.remote.storage.enable = 'true'; accepted: false, because mirror topics do not support tiered storage");
     }
 
     private static AclSettings acls(Map<String, String> own) throws SettingsException {
@@ -188,22 +187,22 @@ final class MirrorSettingsTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "topic;a;READ;ALLOW | 'topic;a;READ;ALLOW' has 3 semicolons, where each rule has 4; accepted: rules",
+                "topic;a;READ;ALLOW | 'topic;a;READ;ALLOW' has 3 semicolons, but each rule needs 4; accepted: rules",
                 "topic;a;READ;ALLOW;User:a,group;b;READ | has 6 semicolons",
                 "topic;a;READ;ALLOW;User:a;group;b;READ;ALLOW;User:a | has 9 semicolons",
-                "topic;a;READ;ALLOW;User:a;b;READ;ALLOW;User:a | 'User:a' is a principal and the next rule's resource"
+                "topic;a;READ;ALLOW;User:a;b;READ;ALLOW;User:a | 'User:a' has no comma between the principal and the next rule's resource"
                         + " type",
-                "cluster;kafka-cluster;ALTER;ALLOW;User:a | 'cluster' is never synced, as it is a right on the whole"
-                        + " cluster; accepted: topic, group, transactional-id, or * for any",
+                "cluster;kafka-cluster;ALTER;ALLOW;User:a | 'cluster' is never synced, because it grants cluster-wide"
+                        + " permissions; accepted: topic, group, transactional-id, or * for any",
                 "delegation-token;t;DESCRIBE;ALLOW;User:a | 'delegation-token' is never synced",
                 "user;t;DESCRIBE;ALLOW;User:a | 'user' is never synced",
-                "topics;a;READ;ALLOW;User:a | 'topics' is no resource type; accepted: topic, group, transactional-id,"
+                "topics;a;READ;ALLOW;User:a | 'topics' is not a valid resource type; accepted: topic, group, transactional-id,"
                         + " or * for any",
-                "topic;a;PRODUCE;ALLOW;User:a | 'PRODUCE' is no operation; accepted: all, read, write, create, delete,"
+                "topic;a;PRODUCE;ALLOW;User:a | 'PRODUCE' is not a valid operation; accepted: all, read, write, create, delete,"
                         + " alter, describe, describe-configs, alter-configs",
-                "topic;a;READ;yes;User:a | 'yes' is no permission type; accepted: allow, deny, or * for any",
-                "topic; ;READ;ALLOW;User:a | '' is no resource name",
-                "topic;a;READ;ALLOW; | '' is no principal"
+                "topic;a;READ;yes;User:a | 'yes' is not a valid permission type; accepted: allow, deny, or * for any",
+                "topic; ;READ;ALLOW;User:a | the resource name is empty",
+                "topic;a;READ;ALLOW; | the principal is empty"
             })
     void aBadAclRuleIsNamed(String rules, String problem) {
         assertThatThrownBy(() -> acls(Map.of("acls.sync.enabled", "true", "acls.include", rules)))

@@ -4,19 +4,31 @@ package io.kmirrord.daemon.source.profile;
 import io.kmirrord.statemachine.settings.SettingsReader;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Map;
 import java.util.function.Consumer;
 
-/** Reads files that settings of a profile name. What is wrong is noted with the settings; a secret is never repeated. */
-record NamedFiles(SettingsReader keys, TrustedFiles files) {
+/**
+ * Reads files that settings of a profile name. What is wrong is noted with the settings; a secret is never repeated.
+ *
+ * @param inline secrets that the profile itself contains, by the key that would name their file
+ */
+record NamedFiles(SettingsReader keys, TrustedFiles files, Map<String, String> inline) {
 
-    /** Returns the content of a file with one line, such as a password; empty if no file is set or it cannot be read. */
+    /** Returns a secret of one line, such as a password; empty if it is not set or its file cannot be read. */
     String line(String key) {
-        return keys.optional(key, "", text -> files.line(path(text)));
+        String secret = inline.get(key);
+        if (secret == null) {
+            return keys.optional(key, "", text -> files.line(path(text)));
+        }
+        if (keys.isSet(key)) {
+            keys.problem(key + " is set, and the profile also contains that secret inline; remove one of them");
+        }
+        return secret;
     }
 
     /** As {@link #line}, of a setting that must be there. */
     String requiredLine(String key) {
-        return keys.required(key, "", text -> files.line(path(text)));
+        return inline.containsKey(key) ? line(key) : keys.required(key, "", text -> files.line(path(text)));
     }
 
     /**
@@ -53,13 +65,26 @@ record NamedFiles(SettingsReader keys, TrustedFiles files) {
     /** Not repeated where it is wrong: somebody may have written the password itself. */
     private static Path path(String text) {
         if (!text.startsWith("/")) {
-            throw new IllegalArgumentException("the value is no absolute path; accepted: the path of a file");
+            throw new IllegalArgumentException(
+                    "the value is not an absolute path; specify the path of a file, starting with /");
         }
         return Path.of(text);
     }
 
     /** Notes settings that have no effect: whoever set them expects one. */
     void unused(Collection<String> names, String why) {
-        names.stream().filter(keys::isSet).forEach(name -> keys.problem(name + " is set, and has no effect: " + why));
+        for (String name : names) {
+            if (keys.isSet(name)) {
+                keys.problem(name + " is set but has no effect: " + why);
+            } else if (inline.containsKey(name)) {
+                keys.problem("the inline " + name.replace(".file", "") + " has no effect: " + why);
+            }
+        }
+    }
+
+    /** Omits the inline secrets. */
+    @Override
+    public String toString() {
+        return "NamedFiles" + inline.keySet();
     }
 }

@@ -15,8 +15,8 @@ import org.apache.kafka.common.security.oauthbearer.ClientJwtValidator;
 /** The settings {@code sasl.oauthbearer.*} of a profile: a token out of a file, or fetched with client credentials. */
 record OAuthKeys(SettingsReader keys, NamedFiles named) {
     private static final String PREFIX = "sasl.oauthbearer.";
-    private static final String FILE = PREFIX + "token.file";
-    private static final String URL = PREFIX + "token.endpoint.url";
+    static final String FILE = PREFIX + "token.file";
+    static final String URL = PREFIX + "token.endpoint.url";
     private static final String AUTHORITIES = PREFIX + "token.endpoint.truststore.location";
     private static final String ID = PREFIX + "client.credentials.client.id";
     private static final String SECRET = PREFIX + "client.credentials.client.secret";
@@ -36,7 +36,7 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
         Map<String, String> options = new LinkedHashMap<>();
         keys.prefixed(EXTENSION).forEach((name, value) -> {
             if (!NAME.matcher(name).matches()) {
-                keys.problem(EXTENSION + name + "; accepted: letters after " + EXTENSION);
+                keys.problem(EXTENSION + name + " is not a valid extension name; accepted: letters after " + EXTENSION);
             }
             options.put("extension_" + name, value);
         });
@@ -74,7 +74,7 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
         if (text.startsWith("https://") || (unencrypted && text.startsWith("http://"))) {
             return text;
         }
-        throw new IllegalArgumentException("'" + text + "'; accepted: an address that begins with https://");
+        throw new IllegalArgumentException("'" + text + "'; accepted: a URL that starts with https://");
     }
 
     /** Allows exactly this address or file: Kafka's classes take tokens only from where a system property allows it. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source.profile;
 
+import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.protocol.AddressMap;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.security.KafkaSecurity;
@@ -11,22 +12,23 @@ import io.kmirrord.statemachine.settings.SettingsReader;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The file of a profile: an allow-list of keys, none of whose values names a class. Passwords lie in files of their own.
+ * The file of a profile: an allow-list of keys, none of whose values names a class. Secrets are in files of their own,
+ * or inline as in an ordinary {@code client.properties}, which makes the profile a secret file.
  *
  * @param where the file and its host, for operators
  */
 record ProfileFile(Path file, TrustedFiles files, String where) {
+    private static final Logger LOG = LoggerFactory.getLogger(ProfileFile.class);
     private static final List<String> EVERY_TOPIC = List.of(".*");
 
     /**
@@ -35,20 +37,38 @@ record ProfileFile(Path file, TrustedFiles files, String where) {
      * @throws SettingsException with every problem; never a secret
      */
     SourceProfile read() throws SettingsException {
-        SettingsReader keys = new SettingsReader(properties());
+        ClientProperties client = new ClientProperties(properties());
+        List<String> problems = new ArrayList<>(client.problems());
+        try {
+            files.check(file, client.hasSecret());
+        } catch (IllegalArgumentException e) {
+            problems.add(String.valueOf(e.getMessage()));
+        }
+        if (!problems.isEmpty()) {
+            // The settings are incomplete, so further checks would only report consequences of these problems.
+            throw new SettingsException(problems);
+        }
+        SettingsReader keys = new SettingsReader(client.settings());
         List<Endpoint> bootstrap = keys.required("bootstrap.servers", List.of(), ProfileFile::endpoints);
         AddressMap addresses = keys.optional("address.map", AddressMap.identity(), AddressMap::parse);
         TopicPatterns topics =
                 keys.optional("topics", TopicPatterns.parse(EVERY_TOPIC), text -> TopicPatterns.parse(split(text)));
         List<AclRule> acls = keys.optional("acls.allowed", List.of(), AclRule::list);
-        NamedFiles named = new NamedFiles(keys, files);
+        NamedFiles named = new NamedFiles(keys, files, client.inline());
         Map<String, Object> security = new HashMap<>();
         Protocol protocol = Protocol.from(keys);
+        SourceSettings.checkListeners(keys, "security.protocol", protocol.name());
         security.put("security.protocol", protocol.name());
         security.putAll(new TlsKeys(keys, named).read(protocol));
         security.putAll(new SaslKeys(keys, named).read(protocol));
         keys.throwProblems();
         KafkaSecurity login = login(security);
+        if (!client.ignored().isEmpty()) {
+            LOG.info(
+                    "Source profile {}: ignoring client settings that do not apply to mirroring: {}",
+                    file,
+                    String.join(", ", client.ignored()));
+        }
         return new SourceProfile(
                 bootstrap,
                 addresses,
@@ -68,15 +88,13 @@ record ProfileFile(Path file, TrustedFiles files, String where) {
     }
 
     private Map<String, String> properties() throws SettingsException {
-        Properties properties = new Properties();
         try {
-            properties.load(new StringReader(new String(files.read(file, false), StandardCharsets.UTF_8)));
-        } catch (IOException | IllegalArgumentException e) {
+            return OperatorFiles.properties(OperatorFiles.text(files.read(file, false)));
+        } catch (IOException e) {
+            throw new SettingsException(List.of(OperatorFiles.explain(file, e)));
+        } catch (IllegalArgumentException e) {
             throw new SettingsException(List.of(String.valueOf(e.getMessage())));
         }
-        Map<String, String> values = new LinkedHashMap<>();
-        properties.stringPropertyNames().forEach(name -> values.put(name, properties.getProperty(name)));
-        return values;
     }
 
     private static List<Endpoint> endpoints(String text) {

@@ -13,17 +13,21 @@ import java.util.TreeMap;
 record SaslKeys(SettingsReader keys, NamedFiles named) {
     private static final String MECHANISM = "sasl.mechanism";
     private static final String UNENCRYPTED = "unencrypted.credentials.allowed";
+    /** The JAAS option tokenauth: user name and password are the id and HMAC of a delegation token. */
+    static final String DELEGATION_TOKEN = "sasl.scram.tokenauth";
+
     private static final String SECURITY = "org.apache.kafka.common.security.";
 
     private static final List<String> PASSWORD = List.of("sasl.username", "sasl.password.file");
+    private static final List<String> SCRAM = List.of("sasl.username", "sasl.password.file", DELEGATION_TOKEN);
     private static final List<String> KERBEROS =
             List.of("sasl.kerberos.service.name", "sasl.kerberos.principal", "sasl.kerberos.keytab");
 
     /** Mechanisms by name, with the settings that each takes. */
     static final Map<String, List<String>> MECHANISMS = new TreeMap<>(Map.of(
             "PLAIN", PASSWORD,
-            "SCRAM-SHA-256", PASSWORD,
-            "SCRAM-SHA-512", PASSWORD,
+            "SCRAM-SHA-256", SCRAM,
+            "SCRAM-SHA-512", SCRAM,
             "OAUTHBEARER", OAuthKeys.ALL,
             "GSSAPI", KERBEROS));
 
@@ -38,14 +42,13 @@ record SaslKeys(SettingsReader keys, NamedFiles named) {
         }
         String mechanism = keys.required(MECHANISM, "", SaslKeys::mechanism);
         if (mechanism.isEmpty()) {
-            unused(List.of(), MECHANISM + " is not known");
+            unused(List.of(), MECHANISM + " is missing or invalid");
             return Map.of();
         }
         unused(MECHANISMS.getOrDefault(mechanism, List.of()), MECHANISM + " is " + mechanism);
         if (!protocol.tls() && !unencrypted && List.of("PLAIN", "OAUTHBEARER").contains(mechanism)) {
-            keys.problem(
-                    MECHANISM + " " + mechanism + " sends its credential to whoever listens, as security.protocol is "
-                            + protocol + "; accepted: SASL_SSL, or " + UNENCRYPTED + "=true for a network of your own");
+            keys.problem(MECHANISM + " " + mechanism + " sends credentials unencrypted, because security.protocol is "
+                    + protocol + "; accepted: SASL_SSL, or " + UNENCRYPTED + "=true on a trusted network");
         }
         Map<String, Object> properties = new HashMap<>();
         properties.put(MECHANISM, mechanism);
@@ -78,6 +81,9 @@ record SaslKeys(SettingsReader keys, NamedFiles named) {
         Map<String, String> options = new LinkedHashMap<>();
         options.put("username", keys.required("sasl.username", "", text -> text));
         options.put("password", named.requiredLine("sasl.password.file"));
+        if (keys.flag(DELEGATION_TOKEN, false)) {
+            options.put("tokenauth", "true");
+        }
         String module = mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
         properties.put("sasl.jaas.config", Jaas.entry(SECURITY + module, options));
     }

@@ -11,6 +11,10 @@ import java.util.Map;
 record TlsKeys(SettingsReader keys, NamedFiles named) {
     private static final String TRUST = "ssl.truststore.";
     private static final String KEYS = "ssl.keystore.";
+    static final String PROTOCOL = "ssl.protocol";
+    /** Certificates and keys as inline PEM text, instead of a store. */
+    static final List<String> PEM = List.of(TRUST + "certificates", KEYS + "certificate.chain", KEYS + "key");
+
     private static final List<String> PLAIN = List.of("ssl.enabled.protocols", "ssl.cipher.suites");
     static final List<String> ALL = List.of(
             TRUST + "location",
@@ -27,12 +31,17 @@ record TlsKeys(SettingsReader keys, NamedFiles named) {
     Map<String, Object> read(Protocol protocol) {
         Map<String, Object> properties = new HashMap<>();
         if (!protocol.tls()) {
-            named.unused(ALL, "security.protocol is " + protocol + "; accepted for TLS: SSL, SASL_SSL");
+            String why = "security.protocol is " + protocol + "; accepted for TLS: SSL, SASL_SSL";
+            List.of(ALL, PEM, List.of(PROTOCOL)).forEach(names -> named.unused(names, why));
             return properties;
         }
         store(TRUST, false, properties);
         store(KEYS, true, properties);
         password("ssl.key.password", properties);
+        String version = keys.optional(PROTOCOL, "", TlsKeys::version);
+        if (!version.isEmpty()) {
+            properties.put(PROTOCOL, version);
+        }
         for (String key : PLAIN) {
             String value = keys.optional(key, "", text -> text);
             if (!value.isEmpty()) {
@@ -44,6 +53,15 @@ record TlsKeys(SettingsReader keys, NamedFiles named) {
 
     private void store(String prefix, boolean secret, Map<String, Object> properties) {
         String location = prefix + "location";
+        List<String> inline = PEM.stream()
+                .filter(key -> key.startsWith(prefix) && keys.isSet(key))
+                .toList();
+        if (!inline.isEmpty()) {
+            inline.forEach(key -> properties.put(key, keys.optional(key, "", text -> text)));
+            named.unused(List.of(location, prefix + "password.file"), inline.get(0) + " is set");
+            properties.put(prefix + "type", keys.optional(prefix + "type", "PEM", TlsKeys::type));
+            return;
+        }
         if (!keys.isSet(location)) {
             named.unused(List.of(prefix + "type", prefix + "password.file"), location + " is not set");
             return;
@@ -59,6 +77,13 @@ record TlsKeys(SettingsReader keys, NamedFiles named) {
         if (!password.isEmpty()) {
             properties.put(key, password);
         }
+    }
+
+    private static String version(String text) {
+        if (!List.of("TLS", "TLSv1.2", "TLSv1.3").contains(text)) {
+            throw new IllegalArgumentException("'" + text + "'; accepted: TLSv1.3, TLSv1.2, TLS");
+        }
+        return text;
     }
 
     private static String type(String text) {

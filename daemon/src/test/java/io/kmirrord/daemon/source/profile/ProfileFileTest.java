@@ -129,7 +129,7 @@ final class ProfileFileTest {
                 .containsEntry("sasl.oauthbearer.client.credentials.client.secret", "s3cret")
                 .containsEntry("sasl.oauthbearer.scope", "kafka");
         assertThat(problem("sasl.oauthbearer.token.endpoint.url", "http://login.example.com/token"))
-                .contains("'http://login.example.com/token'; accepted: an address that begins with https://");
+                .contains("'http://login.example.com/token'; accepted: a URL that starts with https://");
     }
 
     @Test
@@ -164,15 +164,16 @@ final class ProfileFileTest {
                 "ssl.engine.factory.class",
                 "sasl.login.callback.handler.class",
                 "sasl.client.callback.handler.class",
-                "sasl.jaas.config",
                 "sasl.oauthbearer.jwt.retriever.class",
-                "interceptor.classes",
-                "metric.reporters",
+                "sasl.login.class",
+                "sasl.kerberos.kinit.cmd",
+                "ssl.provider",
+                "config.providers",
                 "security.providers",
                 "ssl.endpoint.identification.algorithm"
             })
-    void noOtherKeyOfKafkasClientsIsTaken(String key) {
-        assertThat(problem(key, "x")).contains(key + " is not a setting; nearest: ");
+    void otherSecurityKeysOfKafkasClientsAreRejected(String key) {
+        assertThat(problem(key, "x")).containsAnyOf(key + " is not supported", key + " must be https");
     }
 
     @Test
@@ -189,7 +190,7 @@ final class ProfileFileTest {
                         "sasl.mechanism", "PLAIN",
                         "sasl.username", "mirror",
                         "sasl.password.file", "hunter2"))
-                .contains("sasl.password.file: the value is no absolute path")
+                .contains("sasl.password.file: the value is not an absolute path")
                 .doesNotContain("hunter2");
     }
 
@@ -201,7 +202,7 @@ final class ProfileFileTest {
                         "sasl.mechanism", "PLAIN",
                         "sasl.username", "mirror",
                         "sasl.password.file", password))
-                .contains(password + " holds a credential and can be read by everybody (mode 644): chmod 640 it")
+                .contains(password + " contains credentials and is readable by all users (mode 644): run chmod 640")
                 .doesNotContain("hunter2");
     }
 
@@ -209,8 +210,8 @@ final class ProfileFileTest {
     void settingsWithoutEffectAreNamed() {
         assertThat(problem("sasl.username", "mirror", "ssl.truststore.location", "/x"))
                 .contains(
-                        "sasl.username is set, and has no effect: security.protocol is PLAINTEXT; accepted for SASL:",
-                        "ssl.truststore.location is set, and has no effect: security.protocol is PLAINTEXT; accepted for"
+                        "sasl.username is set but has no effect: security.protocol is PLAINTEXT; accepted for SASL:",
+                        "ssl.truststore.location is set but has no effect: security.protocol is PLAINTEXT; accepted for"
                                 + " TLS: SSL, SASL_SSL");
         keys.keySet().retainAll(List.of("bootstrap.servers"));
         assertThat(problem(
@@ -218,7 +219,7 @@ final class ProfileFileTest {
                         "sasl.mechanism", "GSSAPI",
                         "sasl.username", "mirror"))
                 .contains(
-                        "sasl.username is set, and has no effect: sasl.mechanism is GSSAPI",
+                        "sasl.username is set but has no effect: sasl.mechanism is GSSAPI",
                         "sasl.kerberos.keytab is missing");
     }
 
@@ -233,7 +234,7 @@ final class ProfileFileTest {
         }
         assertThat(problem("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", mechanism))
                 .contains(
-                        "sasl.mechanism " + mechanism + " sends its credential to whoever listens",
+                        "sasl.mechanism " + mechanism + " sends credentials unencrypted",
                         "accepted: SASL_SSL, or unencrypted.credentials.allowed=true");
         assertThat(security("unencrypted.credentials.allowed", "true")).containsEntry("sasl.mechanism", mechanism);
     }

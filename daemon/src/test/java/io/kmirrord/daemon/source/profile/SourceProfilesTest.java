@@ -83,7 +83,8 @@ final class SourceProfilesTest {
         assertThatThrownBy(() -> profiles.of(ProfileFolder.west()))
                 .isInstanceOf(ProfileException.class)
                 .hasMessage("source profile 'west' cannot be used, see " + dir
-                        + "/west.properties on host host-1: there is no " + dir + "/west.properties");
+                        + "/west.properties on host host-1: cannot read " + dir
+                        + "/west.properties: the file does not exist; create it or correct the path");
         assertThat(profiles.digests()).isEmpty();
         folder.write(MINIMAL);
         assertThat(profiles.digests()).containsOnlyKeys("west");
@@ -104,7 +105,7 @@ final class SourceProfilesTest {
         }
         Files.delete(file);
         assertThat(profiles.of(ProfileFolder.west())).isSameAs(good);
-        assertThat(profiles.problems().get("west")).contains("there is no ");
+        assertThat(profiles.problems().get("west")).contains("the file does not exist");
         folder.write(Map.of("bootstrap.servers", "c:9092"));
         assertThat(profiles.digests()).isNotEqualTo(digests);
         assertThat(profiles.problems()).isEmpty();
@@ -147,12 +148,12 @@ final class SourceProfilesTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-r--"));
         assertThatThrownBy(() -> profiles.of(ProfileFolder.west()))
                 .hasMessageContaining(
-                        "west.properties can be changed by its group or by everybody (mode 664): chmod g-w,o-w");
+                        "west.properties is writable by its group or by all users (mode 664): run chmod g-w,o-w");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(profiles.of(ProfileFolder.west())).isNotNull();
         Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwxrwxrwx"));
         assertThatThrownBy(() -> folder.profiles().of(ProfileFolder.west()))
-                .hasMessageContaining(dir + " can be changed by its group or by everybody (mode 777)");
+                .hasMessageContaining(dir + " is writable by its group or by all users (mode 777)");
     }
 
     @Test
@@ -165,7 +166,7 @@ final class SourceProfilesTest {
         }
         int stranger = owner;
         assertThatThrownBy(() -> new TrustedFiles(stranger + 1).read(file, false))
-                .hasMessageContaining("belongs to user " + stranger + ", who could change where the daemon logs in");
+                .hasMessageContaining("is owned by user " + stranger + ", who could redirect the daemon's credentials");
         assertThat(new TrustedFiles(stranger).read(file, false)).isNotEmpty();
     }
 

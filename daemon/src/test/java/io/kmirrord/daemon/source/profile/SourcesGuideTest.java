@@ -69,7 +69,7 @@ final class SourcesGuideTest {
                 "rw-r-----");
         SourceProfiles profiles = folder.profiles();
         assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> profiles.of(ProfileFolder.west())))
-                .hasMessageContaining("there is no /etc/kmirrord/secrets/west-ca.pem")
+                .hasMessageContaining("cannot read /etc/kmirrord/secrets/west-ca.pem: the file does not exist")
                 .message()
                 .doesNotContain("not a setting", "no effect", "accepted");
     }
