@@ -25,11 +25,13 @@ record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, List<
 
     private static final List<String> REPLICAS = List.of(".*\\.replica");
     private static final String DEFAULT_GROUPS_EXCLUDE = "console-consumer-.*, connect-.*, __.*";
-    private static final String SYNCED = "offsets of all groups are synced but for groups.exclude";
+    private static final String SYNCED = "group offsets are synced, except for groups.exclude";
+    private static final String NOT_SYNCED = "no group offsets are synced";
+    private static final long DAY_SECONDS = 86_400;
     private static final String ALL = ".*";
 
     MirrorDefinition mirror() {
-        properties.ofFlow(flow, "enabled", "mirror " + flow.source());
+        properties.ofFlow(flow, "enabled", "mirror " + flow.name());
         var settings = new TreeMap<String, String>();
         var topics =
                 patterns("topics", properties.ofFlow(flow, "topics", "topics").orElse(ALL));
@@ -40,7 +42,7 @@ record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, List<
         take("replication.factor", "replication.factor", settings);
         seconds("sync.topic.configs.interval.seconds", "configs.sync.interval.ms", settings);
         configs(settings);
-        return new MirrorDefinition(flow.source(), flow.source(), topics, excludes(topics, excludes), settings);
+        return new MirrorDefinition(flow.name(), flow.name(), topics, excludes(topics, excludes), settings);
     }
 
     private List<String> excludes(List<String> topics, Optional<List<String>> given) {
@@ -63,12 +65,23 @@ record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, List<
                 .orElse(DEFAULT_GROUPS_EXCLUDE);
         var synced = flag("sync.group.offsets.enabled", SYNCED, false);
         var translated = flag("emit.checkpoints.enabled", SYNCED, true);
-        if (!included.isEmpty() && !included.contains(ALL)) {
+        if (included.isEmpty() || !(synced || translated)) {
+            settings.put("groups.exclude", ALL);
+            List.of("sync.group.offsets.enabled", "emit.checkpoints.enabled", "groups")
+                    .forEach(key -> properties.settle(flow, key, PropertyResult.takenOver(NOT_SYNCED)));
+            List.of("groups.exclude", "groups.blacklist", "sync.group.offsets.interval.seconds")
+                    .forEach(key -> properties.settle(flow, key, PropertyResult.notNeeded(NOT_SYNCED)));
+            return;
+        }
+        if (included.contains(ALL)) {
+            properties.settle(flow, "groups", PropertyResult.notNeeded("all groups are included by default"));
+        } else {
             settings.put("groups.include", String.join(",", included));
         }
-        var none = included.isEmpty() || !(synced || translated);
-        var excluded = none ? List.of(ALL) : patterns("groups.exclude", exclude);
-        if (!excluded.isEmpty()) {
+        var excluded = patterns("groups.exclude", exclude);
+        if (excluded.isEmpty()) {
+            properties.settle(flow, "groups.exclude", PropertyResult.notNeeded("no group is excluded by default"));
+        } else {
             settings.put("groups.exclude", String.join(",", excluded));
         }
         seconds("sync.group.offsets.interval.seconds", "groups.sync.interval.ms", settings);
@@ -76,15 +89,23 @@ record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, List<
 
     /** MirrorMaker 2 copies the rights on its topics, but for those to write. */
     private void acls(List<String> topics, List<String> excludes, Map<String, String> settings) {
+        boolean scheduled = !properties
+                .ofFlow(flow, "sync.topic.acls.interval.seconds", "acls.sync.interval.ms")
+                .orElse("")
+                .startsWith("-");
         if (flag("sync.topic.acls.enabled", "acls.*; also acls.allowed of the source profile", true)
+                && scheduled
                 && !topics.isEmpty()) {
             settings.put("acls.sync.enabled", "true");
             settings.put("acls.include", String.join(",", rules(topics)));
             var excluded = new ArrayList<>(List.of("topic;*;WRITE;ALLOW;*", "topic;*;ALL;ALLOW;*"));
             excluded.addAll(rules(excludes));
             settings.put("acls.exclude", String.join(",", excluded));
+            seconds("sync.topic.acls.interval.seconds", "acls.sync.interval.ms", settings);
+        } else {
+            List.of("sync.topic.acls.enabled", "sync.topic.acls.interval.seconds")
+                    .forEach(key -> properties.settle(flow, key, PropertyResult.takenOver("ACLs are not synced")));
         }
-        seconds("sync.topic.acls.interval.seconds", "acls.sync.interval.ms", settings);
     }
 
     private static List<String> rules(List<String> topics) {
@@ -97,11 +118,17 @@ record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, List<
                 .orElse(List.of());
         keys.stream()
                 .filter(key -> !key.matches("[a-z0-9._-]+"))
-                .forEach(pattern -> notes.add("config.properties.exclude " + pattern
-                        + " is left out: accepted are keys. Add those that it means to topic.properties.exclude."));
+                .forEach(
+                        pattern -> notes.add(
+                                "config.properties.exclude " + pattern
+                                        + " is a pattern and is not converted. Add the keys that it matches to topic.properties.exclude."));
         var kept = keys.stream().filter(key -> key.matches("[a-z0-9._-]+")).collect(Collectors.joining(","));
         if (!kept.isEmpty()) {
             settings.put("topic.properties.exclude", kept);
+        } else {
+            List.of("config.properties.exclude", "config.properties.blacklist")
+                    .forEach(key -> properties.settle(
+                            flow, key, PropertyResult.noEquivalent("topic.properties.exclude accepts only keys")));
         }
     }
 
@@ -111,7 +138,7 @@ record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, List<
                 .map(JavaPattern::of)
                 .peek(pattern -> {
                     if (!pattern.remark().isEmpty()) {
-                        notes.add("Pattern " + pattern.text() + " in " + list + " of " + flow.source() + " "
+                        notes.add("Pattern " + pattern.text() + " in " + list + " of " + flow.name() + " "
                                 + pattern.remark() + ".");
                     }
                 })
@@ -138,8 +165,16 @@ record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, List<
     }
 
     private void seconds(String key, String setting, Map<String, String> settings) {
-        properties
-                .ofFlow(flow, key, setting)
-                .ifPresent(value -> settings.put(setting, value.matches("[0-9]{1,9}") ? value + "000" : value));
+        properties.ofFlow(flow, key, setting).ifPresent(value -> {
+            if (value.matches("[0-9]{1,18}")) {
+                settings.put(setting, Math.max(1, Math.min(DAY_SECONDS, Long.parseLong(value))) + "000");
+            } else {
+                properties.settle(
+                        flow,
+                        key,
+                        PropertyResult.noEquivalent(
+                                "not a number of seconds: the sync uses the default of " + setting));
+            }
+        });
     }
 }

@@ -25,22 +25,25 @@ record JavaPattern(String text, String remark) {
         if (Names.isTopic(pattern)) {
             return new JavaPattern(
                     pattern,
-                    pattern.contains(".") ? "means this name alone; for MirrorMaker 2 the dot was any character" : "");
+                    pattern.contains(".")
+                            ? "matches only this name; in MirrorMaker 2 the dot matched any character"
+                            : "");
         }
         if (NESTED.matcher(pattern).find()) {
             return new JavaPattern(
                     REFUSED + pattern,
-                    "RE2 has no classes within classes: write it in another way and remove " + REFUSED);
+                    "has nested character classes, which RE2 does not support: rewrite it and remove " + REFUSED);
         }
         try {
             TopicPatterns.parse(List.of(pattern));
             return new JavaPattern(
                     pattern,
                     FLAG.matcher(pattern).find()
-                            ? "holds its flag for itself; for MirrorMaker 2 it held for the patterns after it too"
+                            ? "applies its flag only to itself; in MirrorMaker 2 the flag also applied to the following patterns"
                             : "");
         } catch (BadPatternException e) {
-            return new JavaPattern(pattern, "is no RE2 pattern (" + e.why() + "): write it in another way");
+            return new JavaPattern(
+                    pattern, "is not a valid RE2 pattern (" + e.why() + "): rewrite it before you run mirrorctl apply");
         }
     }
 }

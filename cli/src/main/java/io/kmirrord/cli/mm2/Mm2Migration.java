@@ -4,11 +4,14 @@ package io.kmirrord.cli.mm2;
 import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.mm2.Mm2Properties.Flow;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The mirrors that do what MirrorMaker 2 does for one cluster. Immutable.
@@ -26,75 +29,93 @@ public record Mm2Migration(
         Map<String, PropertyResult> properties) {
 
     /**
-     * Converts a file.
+     * Converts the text of a file: properties, Kafka Connect JSON or Strimzi resources.
+     *
+     * @throws IOException if properties are malformed
+     * @throws io.kmirrord.cli.io.CliException BAD_FILE, as {@link #of} and if JSON or YAML is malformed
+     */
+    public static Mm2Migration read(String file, String text, Optional<String> wanted) throws IOException {
+        return convert(file, Mm2Formats.read(file, text), wanted);
+    }
+
+    /**
+     * Converts the properties of the dedicated mode.
      *
      * @param file its name, for messages
      * @param wanted the alias of the target; empty if the flows of the file have but one
      * @throws io.kmirrord.cli.io.CliException BAD_FILE, if no flow leads there, or to several clusters
      */
     public static Mm2Migration of(String file, Map<String, String> values, Optional<String> wanted) {
-        var properties = new Mm2Properties(values);
+        return convert(file, Mm2Input.dedicated(values), wanted);
+    }
+
+    private static Mm2Migration convert(String file, Mm2Input input, Optional<String> wanted) {
+        var properties = new Mm2Properties(input.values());
         var enabled = properties.flows();
         var target = target(file, enabled, wanted);
         var flows =
                 enabled.stream().filter(flow -> flow.target().equals(target)).toList();
-        var notes = new ArrayList<String>();
+        var notes = new ArrayList<>(input.notes().getOrDefault(target, List.of()));
         var mirrors = new ArrayList<MirrorDefinition>();
         var profiles = new LinkedHashMap<String, String>();
-        var identity = false;
+        Set<String> naming = new LinkedHashSet<>();
         for (var flow : flows) {
-            var policy = properties.ofFlow(flow, "replication.policy.class", "topics keep their names here, always");
-            var keepsNames = policy.orElse("").endsWith("IdentityReplicationPolicy");
-            identity |= keepsNames;
+            var policy = properties.ofFlow(flow, "replication.policy.class", "mirror topics always keep their names");
+            String prefix = input.aliases().getOrDefault(flow.source(), flow.source())
+                    + properties
+                            .ofFlow(flow, "replication.policy.separator", "mirror topics always keep their names")
+                            .orElse(".");
+            var keepsNames = policy.orElse("").endsWith("IdentityReplicationPolicy") || prefix.isEmpty();
+            naming.add(names(flow, keepsNames, prefix));
             var cycles = !keepsNames && enabled.stream().anyMatch(flow::isReverseOf);
             var mirror = new FlowConversion(properties, flow, cycles, notes).mirror();
             mirrors.add(mirror);
-            profiles.put(flow.source(), new ProfileConversion(properties, flow).text(mirror));
+            profiles.put(flow.name(), new ProfileConversion(properties, flow, notes).text(mirror));
         }
-        notes.add(0, names(flows.get(0), identity));
+        notes.addAll(0, naming);
         if (flows.size() > 1) {
             notes.add(
-                    "A topic can come from one source only: where several have one of the same name, exclude it from all"
-                            + " mirrors but one.");
+                    "A topic can have only one source: if several sources have a topic of the same name, exclude it from all"
+                            + " mirrors but one. Save each source profile to its own file.");
         }
         if (enabled.stream().anyMatch(flow -> flow.source().equals(target))) {
-            notes.add("Topics are also copied from " + target
-                    + ". A topic is written to on one side only here: name on each"
-                    + " side the topics of the other, and no topic on both.");
+            notes.add("MirrorMaker 2 also replicates from " + target
+                    + ". With kmirrord a topic is writable on only one cluster: mirror"
+                    + " each topic in one direction.");
         }
         return new Mm2Migration(
                 target,
                 mirrors,
                 profiles,
                 notes,
-                properties.fates(new UnconvertedProperties(target, flows, properties.clusters())));
+                input.labelled(properties.fates(new UnconvertedProperties(target, flows, properties.clusters()))));
     }
 
     private static String target(String file, List<Flow> enabled, Optional<String> wanted) {
         var targets = enabled.stream().map(Flow::target).distinct().toList();
         if (targets.isEmpty()) {
             throw CliError.BAD_FILE.withRemedy(
-                    "name a properties file of MirrorMaker 2 in dedicated mode, with clusters=... and A->B.enabled=true",
+                    "specify MirrorMaker 2 properties with clusters=... and A->B.enabled=true, the JSON of a"
+                            + " MirrorSourceConnector, or a Strimzi KafkaMirrorMaker2 resource with a sourceConnector",
                     file,
-                    "no flow between its clusters is enabled");
+                    "no enabled replication flow was found");
         }
         if (wanted.isPresent() ? !targets.contains(wanted.get()) : targets.size() > 1) {
             throw CliError.BAD_FILE.withRemedy(
-                    "mirrors belong to the cluster that is copied into: give --target with one of these, and repeat it for"
-                            + " each",
+                    "mirrors belong to their destination cluster: run the command once for each of these clusters, with"
+                            + " --target CLUSTER",
                     file,
-                    "its flows lead to " + String.join(", ", targets));
+                    "the target clusters of its flows are " + String.join(", ", targets));
         }
         return wanted.orElse(targets.get(0));
     }
 
-    private static String names(Flow flow, boolean identity) {
+    private static String names(Flow flow, boolean identity, String prefix) {
         return identity
-                ? "Topics that MirrorMaker 2 copied have the same names at " + flow.target()
-                        + " and other offsets. They are not touched: mirrorctl start refuses a topic until the old copy was"
-                        + " deleted or renamed."
-                : "Topics keep their names: what MirrorMaker 2 calls " + flow.source() + ".orders at "
-                        + flow.target() + " is orders here, with the offsets of the source. Both can be there until"
-                        + " clients have moved.";
+                ? "The topics that MirrorMaker 2 replicated to " + flow.target()
+                        + " have the source's names but different offsets. mirrorctl start does not modify them: it rejects"
+                        + " a topic until you delete the old one."
+                : "Topics keep their names and offsets: " + prefix + "orders of MirrorMaker 2 on " + flow.target()
+                        + " becomes orders. Both topics can exist until clients have moved.";
     }
 }

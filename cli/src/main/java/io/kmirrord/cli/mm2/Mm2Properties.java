@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Properties of MirrorMaker 2, and what becomes of each. For one thread. */
 final class Mm2Properties {
+    static final String NAMES = "names of mirrors and source profiles";
+
+    private static final int LONGEST_NAME = 60;
     private static final String CLUSTERS = "clusters";
 
     private final Map<String, String> values;
@@ -25,13 +28,24 @@ final class Mm2Properties {
             return source.equals(other.target) && target.equals(other.source);
         }
 
+        /** Returns the name of the mirror and of its source profile. */
+        String name() {
+            return safe(source);
+        }
+
+        /** An alias may contain characters that a name may not. */
+        static String safe(String alias) {
+            String name = alias.replaceAll("[^a-zA-Z0-9._-]|^\\.", "-");
+            return name.substring(0, Math.min(name.length(), LONGEST_NAME));
+        }
+
         String prefix() {
             return source + "->" + target + ".";
         }
     }
 
     List<String> clusters() {
-        fates.put(CLUSTERS, PropertyResult.takenOver("names of mirrors and source profiles"));
+        fates.put(CLUSTERS, PropertyResult.takenOver(NAMES));
         return list(values.getOrDefault(CLUSTERS, ""));
     }
 
@@ -54,16 +68,29 @@ final class Mm2Properties {
         return take(List.of(flow.prefix() + key, key), PropertyResult.takenOver(where));
     }
 
+    /** Records the result of a property of a flow, where the result depends on its value. */
+    void settle(Flow flow, String key, PropertyResult result) {
+        take(List.of(flow.prefix() + key, key), result);
+    }
+
     /** Takes a property of the clients of a source over: the most special value that there is. */
     Optional<String> ofSource(Flow flow, String key, String where) {
-        return take(
-                List.of(
-                        flow.prefix() + "source.consumer." + key,
-                        flow.prefix() + "source.cluster." + key,
-                        flow.source() + ".consumer." + key,
-                        flow.source() + "." + key,
-                        key),
-                PropertyResult.takenOver(where));
+        return take(sourceKeys(flow, key), PropertyResult.takenOver(where));
+    }
+
+    /** Records that a property of the clients of a source has no equivalent. */
+    void unsupported(Flow flow, String key, String why) {
+        take(sourceKeys(flow, key), PropertyResult.noEquivalent(why));
+    }
+
+    private static List<String> sourceKeys(Flow flow, String key) {
+        return List.of(
+                flow.prefix() + "source.consumer." + key,
+                flow.prefix() + "consumer." + key,
+                flow.prefix() + "source.cluster." + key,
+                flow.source() + ".consumer." + key,
+                flow.source() + "." + key,
+                key);
     }
 
     private Optional<String> take(List<String> keys, PropertyResult result) {
@@ -73,7 +100,7 @@ final class Mm2Properties {
                 fates.put(key, result);
             } else {
                 // Another flow may have taken it.
-                fates.putIfAbsent(key, PropertyResult.notNeeded(found.get(0) + " is stronger"));
+                fates.putIfAbsent(key, PropertyResult.notNeeded(found.get(0) + " overrides it"));
             }
         }
         return found.isEmpty()

@@ -5,56 +5,54 @@ import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.mm2.Mm2Properties.Flow;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Makes the source profile of a flow. Secrets are never printed: the profile names files that they belong into. */
+/**
+ * Creates the source profile of a flow. Secrets are never printed: the profile names the files that must contain them. Keys
+ * that the protocol or the mechanism does not use are left out, because the daemon rejects them.
+ */
 final class ProfileConversion {
+    static final String TOKEN_URL = "sasl.oauthbearer.token.endpoint.url";
+    static final String CLIENT_ID = "sasl.oauthbearer.client.credentials.client.id";
+    static final String CLIENT_SECRET = "sasl.oauthbearer.client.credentials.client.secret";
+
     private static final String JAAS = "sasl.jaas.config";
+    private static final String PROTOCOL = "security.protocol";
+    private static final String EXTENSION = "extension_";
     private static final String HERE = "the source profile";
     private static final Pattern OPTION =
-            Pattern.compile("(\\w+)\\s*=\\s*(?:\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|([^\\s;\"']+))");
-    private static final List<String> SAME = List.of(
-            "ssl.truststore.location",
-            "ssl.truststore.type",
-            "ssl.keystore.location",
-            "ssl.keystore.type",
-            "ssl.enabled.protocols",
-            "ssl.cipher.suites",
-            "sasl.kerberos.service.name",
-            "sasl.oauthbearer.token.endpoint.url",
-            "sasl.oauthbearer.client.credentials.client.id",
-            "sasl.oauthbearer.scope");
-    private static final List<String> SECRETS = List.of(
-            "ssl.truststore.password",
-            "ssl.keystore.password",
-            "ssl.key.password",
-            "sasl.oauthbearer.client.credentials.client.secret");
+            Pattern.compile("(?<![\\w.])([\\w.]++)\\s*=\\s*(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|'([^']*)'|([^\\s;\"']+))");
 
     private final Mm2Properties properties;
     private final Flow flow;
+    private final List<String> notes;
     private final List<String> lines = new ArrayList<>();
 
-    ProfileConversion(Mm2Properties properties, Flow flow) {
+    /** @param notes what an operator must know is added to them */
+    ProfileConversion(Mm2Properties properties, Flow flow, List<String> notes) {
         this.properties = properties;
         this.flow = flow;
+        this.notes = notes;
     }
 
     String text(MirrorDefinition mirror) {
-        take("bootstrap.servers");
-        var protocol = take("security.protocol").toUpperCase(Locale.ROOT);
-        SAME.forEach(this::take);
-        for (var secret : SECRETS) {
-            properties
-                    .ofSource(flow, secret, secret + ".file of " + HERE)
-                    .ifPresent(value -> secret(secret + ".file", secret));
+        add("bootstrap.servers", value("bootstrap.servers").orElse(""));
+        String protocol = protocol();
+        if (protocol.endsWith("SSL")) {
+            store("ssl.truststore.", List.of("certificates"), "ca.pem");
+            if (store("ssl.keystore.", List.of("certificate.chain", "key"), "client.pem")) {
+                password("ssl.key.password");
+            }
+            List.of("ssl.protocol", "ssl.enabled.protocols", "ssl.cipher.suites")
+                    .forEach(this::take);
         }
-        pem(List.of("ssl.truststore.certificates"), "ssl.truststore.location", "ca.pem");
-        pem(List.of("ssl.keystore.certificate.chain", "ssl.keystore.key"), "ssl.keystore.location", "client.pem");
         if (protocol.startsWith("SASL")) {
-            login();
+            login(protocol.endsWith("SSL"));
         }
         var settings = mirror.settings();
         if (settings != null && settings.containsKey("acls.include")) {
@@ -63,24 +61,79 @@ final class ProfileConversion {
         return String.join("\n", lines);
     }
 
-    /** Certificates and keys that stand in the properties as text belong into a file. */
-    private void pem(List<String> keys, String location, String name) {
-        var found = keys.stream()
-                .filter(key ->
-                        properties.ofSource(flow, key, location + " of " + HERE).isPresent())
+    /** A line that is left empty would mean PLAINTEXT, so a value from a config provider is assumed to be the strictest. */
+    private String protocol() {
+        String protocol = value(PROTOCOL).orElse("");
+        if (protocol.contains("${")) {
+            lines.add("# assumed; check it against " + Printable.line(protocol));
+            protocol = "SASL_SSL";
+        }
+        if (!protocol.isEmpty()) {
+            add(PROTOCOL, protocol);
+        }
+        return protocol.toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns whether the store is configured. Certificates and keys that are inline text belong in a PEM file. */
+    private boolean store(String prefix, List<String> inline, String name) {
+        String location = prefix + "location";
+        List<String> origins = inline.stream()
+                .flatMap(key -> properties
+                        .ofSource(flow, prefix + key, location + " of " + HERE)
+                        .map(value -> origin(value, prefix + key))
+                        .stream())
                 .toList();
-        if (!found.isEmpty()) {
-            file(location, String.join(" and ", found), name);
+        if (!origins.isEmpty()) {
+            file(location, String.join(" and ", origins), name);
+            return true;
+        }
+        if (!take(location)) {
+            return false;
+        }
+        take(prefix + "type");
+        password(prefix + "password");
+        return true;
+    }
+
+    private void password(String key) {
+        properties
+                .ofSource(flow, key, key + ".file of " + HERE)
+                .filter(value -> !value.isEmpty())
+                .ifPresent(value -> secret(key, origin(value, key)));
+    }
+
+    private void login(boolean tls) {
+        String mechanism = value("sasl.mechanism").orElse("GSSAPI");
+        add("sasl.mechanism", mechanism.contains("${") ? mechanism : mechanism.toUpperCase(Locale.ROOT));
+        Map<String, String> options = options();
+        switch (mechanism.toUpperCase(Locale.ROOT)) {
+            case "GSSAPI" -> {
+                add("sasl.kerberos.keytab", options.getOrDefault("keyTab", ""));
+                add("sasl.kerberos.principal", options.getOrDefault("principal", ""));
+                either("sasl.kerberos.service.name", options, "serviceName")
+                        .ifPresent(name -> add("sasl.kerberos.service.name", name));
+            }
+            case "OAUTHBEARER" -> oauth(options, tls);
+            case "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512" -> {
+                add("sasl.username", options.getOrDefault("username", ""));
+                secret("sasl.password", origin(options.getOrDefault("password", ""), "password in " + JAAS));
+                Optional.ofNullable(options.get("tokenauth")).ifPresent(value -> add("sasl.scram.tokenauth", value));
+                allowUnencrypted(!tls && mechanism.equalsIgnoreCase("PLAIN"));
+            }
+            default -> {
+                notes.add("The source profile of " + flow.name()
+                        + " needs another sasl.mechanism and its credentials: the"
+                        + " daemon supports PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER and GSSAPI, not "
+                        + mechanism
+                        + ".");
+                properties.unsupported(flow, "sasl.mechanism", "the daemon does not support this mechanism");
+                properties.unsupported(flow, JAAS, "the daemon does not support this mechanism");
+            }
         }
     }
 
-    private void login() {
-        var mechanism = take("sasl.mechanism").toUpperCase(Locale.ROOT);
-        if (mechanism.isEmpty()) {
-            mechanism = "GSSAPI";
-            add("sasl.mechanism", mechanism);
-        }
-        var options = new HashMap<String, String>();
+    private Map<String, String> options() {
+        Map<String, String> options = new TreeMap<>();
         properties
                 .ofSource(flow, JAAS, "sasl.* of " + HERE)
                 .ifPresent(text -> OPTION.matcher(text)
@@ -90,36 +143,54 @@ final class ProfileConversion {
                                 option.group(2) != null
                                         ? option.group(2).replaceAll("\\\\(.)", "$1")
                                         : option.group(3) != null ? option.group(3) : option.group(4))));
-        switch (mechanism) {
-            case "GSSAPI" -> {
-                add("sasl.kerberos.keytab", options.getOrDefault("keyTab", ""));
-                add("sasl.kerberos.principal", options.getOrDefault("principal", ""));
+        return options;
+    }
+
+    private void oauth(Map<String, String> options, boolean tls) {
+        String url = either(TOKEN_URL, options, "oauth.token.endpoint.uri").orElse("");
+        if (url.startsWith("file:")) {
+            add("sasl.oauthbearer.token.file", url.replaceFirst("^file:/*", "/"));
+        } else {
+            add(TOKEN_URL, url);
+            add(CLIENT_ID, either(CLIENT_ID, options, "clientId").orElse(options.getOrDefault("oauth.client.id", "")));
+            secret(
+                    CLIENT_SECRET,
+                    properties
+                            .ofSource(flow, CLIENT_SECRET, CLIENT_SECRET + ".file of " + HERE)
+                            .map(value -> origin(value, CLIENT_SECRET))
+                            .orElse("the client secret in " + JAAS));
+            either("sasl.oauthbearer.scope", options, "scope").ifPresent(scope -> add("sasl.oauthbearer.scope", scope));
+        }
+        options.forEach((name, value) -> {
+            if (name.startsWith(EXTENSION)) {
+                add("sasl.oauthbearer.extension." + name.substring(EXTENSION.length()), value);
             }
-            case "OAUTHBEARER" -> {
-                if (options.containsKey("clientId")) {
-                    add("sasl.oauthbearer.client.credentials.client.id", options.get("clientId"));
-                    secret("sasl.oauthbearer.client.credentials.client.secret.file", "clientSecret in " + JAAS);
-                }
-                if (options.containsKey("scope")) {
-                    add("sasl.oauthbearer.scope", options.get("scope"));
-                }
-            }
-            default -> {
-                add("sasl.username", options.getOrDefault("username", ""));
-                secret("sasl.password.file", "password in " + JAAS);
-            }
+        });
+        allowUnencrypted(!tls || url.startsWith("http://"));
+    }
+
+    private void allowUnencrypted(boolean needed) {
+        if (needed) {
+            lines.add("# MirrorMaker 2 sent these credentials without TLS; prefer an encrypted connection");
+            add("unencrypted.credentials.allowed", "true");
+            notes.add("The source profile of " + flow.name() + " sets unencrypted.credentials.allowed=true, because"
+                    + " MirrorMaker 2 sent its credentials without TLS.");
         }
     }
 
-    /** Takes over a property of the same name; returns its value, empty if there is none. */
-    private String take(String key) {
-        return properties
-                .ofSource(flow, key, HERE)
-                .map(value -> {
-                    add(key, value);
-                    return value;
-                })
-                .orElse("");
+    private Optional<String> either(String key, Map<String, String> options, String option) {
+        return value(key).or(() -> Optional.ofNullable(options.get(option)));
+    }
+
+    private Optional<String> value(String key) {
+        return properties.ofSource(flow, key, HERE).filter(value -> !value.isEmpty());
+    }
+
+    /** Converts a property to the key of the same name; returns whether it is set. */
+    private boolean take(String key) {
+        Optional<String> value = value(key);
+        value.ifPresent(text -> add(key, text));
+        return value.isPresent();
     }
 
     /** Without a value, or with one from a provider of Kafka Connect, the line is left to be filled in. */
@@ -132,16 +203,22 @@ final class ProfileConversion {
         }
     }
 
+    /** Returns where the operator finds a secret, never the secret itself. */
+    private static String origin(String value, String otherwise) {
+        return value.startsWith(StrimziCluster.REFERENCE)
+                ? Printable.line(value.replace("${", "").replace("}", ""))
+                : otherwise;
+    }
+
     private void secret(String key, String from) {
-        var name = key.replaceFirst("^(ssl|sasl)\\.", "")
+        String name = key.replaceFirst("^(ssl|sasl)\\.", "")
                 .replace("oauthbearer.client.credentials.", "")
-                .replace(".file", "")
                 .replace('.', '-');
-        file(key, from, name);
+        file(key + ".file", from, name);
     }
 
     private void file(String key, String from, String name) {
-        lines.add("# write there: " + from);
-        lines.add(key + "=/etc/kmirrord/secrets/" + flow.source() + "-" + name);
+        lines.add("# write to this file: " + from);
+        lines.add(key + "=/etc/kmirrord/secrets/" + flow.name() + "-" + name);
     }
 }

@@ -10,7 +10,7 @@ public record PropertyResult(Kind kind, String text) {
     /** Kinds, in the order in which an operator should read of them. */
     public enum Kind {
         NO_EQUIVALENT("no equivalent"),
-        TAKEN_OVER("taken over"),
+        TAKEN_OVER("converted"),
         NOT_NEEDED("not needed");
 
         private final String text;

@@ -15,15 +15,18 @@ import java.util.Optional;
  */
 record UnconvertedProperties(String target, List<Flow> flows, List<String> clusters) {
     private static final PropertyResult OFFSETS =
-            PropertyResult.notNeeded("offsets are those of the source, so nothing has to be translated");
+            PropertyResult.notNeeded("offsets are preserved, so no translation is needed");
     private static final PropertyResult CONNECT =
-            PropertyResult.notNeeded("it is for Kafka Connect, which has no part here");
-    private static final PropertyResult BY_DAEMONS = PropertyResult.notNeeded("the daemons choose it");
-    private static final PropertyResult CLASSES = PropertyResult.noEquivalent("no classes are loaded");
+            PropertyResult.notNeeded("configures Kafka Connect, which kmirrord does not use");
+    private static final PropertyResult BY_DAEMONS =
+            PropertyResult.notNeeded("the daemons configure their own clients");
+    private static final PropertyResult UNUSED =
+            PropertyResult.notNeeded("the source profile does not use it with this protocol, mechanism or store");
+    private static final PropertyResult CLASSES = PropertyResult.noEquivalent("custom classes are not loaded");
     private static final PropertyResult BATCHES =
-            PropertyResult.noEquivalent("batches are copied as they are: compressed, with their transactions");
+            PropertyResult.noEquivalent("batches are replicated unchanged, with their compression and transactions");
     private static final PropertyResult LAG =
-            PropertyResult.notNeeded("daemons measure the lag themselves: mirrorctl list, docs/metrics.md");
+            PropertyResult.notNeeded("the daemons measure replication lag: mirrorctl list, docs/metrics.md");
 
     /** By key; an asterisk at the end stands for the rest of the key. The first one that fits holds. */
     private static final Map<String, PropertyResult> RULES = new LinkedHashMap<>();
@@ -38,33 +41,30 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
         rules.put("emit.offset-syncs*", OFFSETS);
         rules.put("offset-syncs.*", OFFSETS);
         rules.put("offset.lag.max", OFFSETS);
-        rules.put(
-                "replication.policy*", PropertyResult.notNeeded("topics have the names that they have at the source"));
+        rules.put("replication.policy*", PropertyResult.notNeeded("mirror topics always keep their names"));
         rules.put(
                 "refresh.topics.interval.seconds",
                 PropertyResult.notNeeded("discovery.interval.ms of the daemons, docs/daemon.md"));
-        rules.put("refresh.groups*", PropertyResult.notNeeded("each sync of groups looks for new ones"));
+        rules.put("refresh.groups*", PropertyResult.notNeeded("each group sync discovers new groups"));
         rules.put(
                 "use.defaults.from",
-                PropertyResult.noEquivalent("a config that the source does not set stays as it is here"));
+                PropertyResult.noEquivalent("a config that the source does not set is unchanged on the destination"));
         for (var old : List.of("topics.blacklist", "groups.blacklist", "config.properties.blacklist")) {
-            rules.put(old, PropertyResult.notNeeded("the list of the newer name, which is there too, is stronger"));
+            rules.put(old, PropertyResult.notNeeded("the property with the newer name overrides it"));
         }
         rules.put("topic.filter.class", CLASSES);
         rules.put("group.filter.class", CLASSES);
         rules.put("config.property.filter.class", CLASSES);
         rules.put("forwarding.admin.class", CLASSES);
-        rules.put("transforms*", PropertyResult.noEquivalent("records are copied byte for byte"));
-        rules.put("predicates*", PropertyResult.noEquivalent("records are copied byte for byte"));
+        rules.put("transforms*", PropertyResult.noEquivalent("records are replicated byte for byte"));
+        rules.put("predicates*", PropertyResult.noEquivalent("records are replicated byte for byte"));
         rules.put("config.providers*", PropertyResult.notNeeded("source profiles name files with passwords"));
-        rules.put(
-                "exactly.once.*",
-                PropertyResult.notNeeded("a record is copied once, to the offset that it has at the source"));
+        rules.put("exactly.once.*", PropertyResult.notNeeded("each record is replicated once, at its source offset"));
         rules.put("transaction.boundary*", CONNECT);
         rules.put("consumer.isolation.level", BATCHES);
         rules.put(
                 "consumer.auto.offset.reset",
-                PropertyResult.noEquivalent("a copy begins where the log of the source begins"));
+                PropertyResult.noEquivalent("replication starts at the log start offset; see mirrorctl start --from"));
         rules.put("producer.compression.type", BATCHES);
         rules.put(
                 "producer.*",
@@ -78,8 +78,11 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
         rules.put(
                 "sasl.oauthbearer.assertion.*",
                 PropertyResult.noEquivalent("tokens come from client credentials or from a file"));
-        rules.put("ssl.*", BY_DAEMONS);
-        rules.put("sasl.*", BY_DAEMONS);
+        rules.put(
+                "sasl.oauthbearer.strimzi.*",
+                PropertyResult.noEquivalent("see docs/sources.md for the OAuth settings"));
+        rules.put("ssl.*", UNUSED);
+        rules.put("sasl.*", UNUSED);
         rules.put("client.*", BY_DAEMONS);
         for (var connect : List.of(
                 "name",
@@ -124,7 +127,7 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
                 "sync.*",
                 "replication.factor",
                 "config.properties.exclude")) {
-            rules.put(elsewhere, PropertyResult.notNeeded("MirrorMaker 2 does not read it in this place either"));
+            rules.put(elsewhere, PropertyResult.notNeeded("MirrorMaker 2 also ignores it with this prefix"));
         }
     }
 
@@ -146,10 +149,14 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
 
     private PropertyResult ofFlow(Flow flow, String key, String value) {
         if (!flow.target().equals(target)) {
-            return PropertyResult.notNeeded("it is not for " + target);
+            return PropertyResult.notNeeded("the flow does not replicate to " + target);
         }
         if (!flows.contains(flow)) {
             return PropertyResult.notNeeded("the flow is not enabled");
+        }
+        if (key.matches("(target\\.|producer\\.).*")
+                && isConnection(withoutSide(key).replace("producer.override.", ""))) {
+            return ofCluster(target, "bootstrap.servers", value);
         }
         return ofRest(withoutSide(key), value);
     }
@@ -161,7 +168,7 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
         }
         return flows.stream().anyMatch(flow -> flow.source().equals(cluster)) || cluster.equals(target)
                 ? ofRest(key, value)
-                : PropertyResult.notNeeded("nothing is copied from " + cluster + " to " + target);
+                : PropertyResult.notNeeded("nothing is replicated from " + cluster + " to " + target);
     }
 
     private static boolean isConnection(String key) {
@@ -179,7 +186,7 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
                 .filter(rule -> fits(rule.getKey(), key))
                 .findFirst()
                 .map(Map.Entry::getValue)
-                .orElseGet(() -> PropertyResult.noEquivalent("it is not known here as a property of MirrorMaker 2")));
+                .orElseGet(() -> PropertyResult.noEquivalent("not a known MirrorMaker 2 property")));
     }
 
     private static boolean fits(String rule, String key) {
@@ -195,19 +202,19 @@ record UnconvertedProperties(String target, List<Flow> flows, List<String> clust
                         on
                                 ? PropertyResult.notNeeded("new topics that match a started pattern always start")
                                 : PropertyResult.noEquivalent(
-                                        "new topics that match a started pattern always start: name topics instead of patterns"));
+                                        "new topics that match a started pattern always start: list topic names instead of patterns"));
             case "sync.topic.configs.enabled" ->
                 Optional.of(
                         on
                                 ? PropertyResult.notNeeded("topic configs always follow the source")
                                 : PropertyResult.noEquivalent(
                                         "topic configs always follow the source; topic.properties.exclude and"
-                                                + " topic.config.KEY of a mirror except some"));
+                                                + " topic.config.KEY of a mirror define exceptions"));
             case "ssl.endpoint.identification.algorithm" ->
                 Optional.of(
                         value.isEmpty()
-                                ? PropertyResult.noEquivalent("the certificate of a broker must name the broker")
-                                : PropertyResult.notNeeded("the certificate of a broker must always name the broker"));
+                                ? PropertyResult.noEquivalent("broker host names are always verified")
+                                : PropertyResult.notNeeded("broker host names are always verified"));
             default -> Optional.empty();
         };
     }

@@ -5,6 +5,7 @@ import io.kmirrord.cli.definitions.MirrorsYaml;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.mm2.Mm2Migration;
 import io.kmirrord.cli.mm2.PropertyResult;
+import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Map;
@@ -17,13 +18,14 @@ public record MigrationReport(String file, Mm2Migration migration) {
     /** Returns the mirrors as YAML, with what an operator must know as comments. */
     public String mirrors() {
         var comments = new ArrayList<String>();
-        comments.add("Mirrors of the cluster " + migration.target() + ", made from " + file + " of MirrorMaker 2.");
+        comments.add("Mirrors of the cluster " + Printable.line(migration.target()) + ", converted from "
+                + Printable.line(file) + " of MirrorMaker 2.");
         comments.add(
                 "Write the source profiles, then: mirrorctl apply, mirrorctl check MIRROR, mirrorctl start MIRROR.");
         comments.add("");
         migration
                 .notes()
-                .forEach(note -> ("* " + note)
+                .forEach(note -> ("* " + Printable.line(note))
                         .replaceAll("(.{1," + WIDTH + "})( |$)", "$1\n  ")
                         .stripTrailing()
                         .lines()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.bridge.files.OperatorFiles;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.cli.io.VersionProvider;
@@ -19,9 +20,8 @@ import picocli.CommandLine.Spec;
         name = "migrate-mm2",
         description = {
             "Converts a MirrorMaker 2 configuration to mirror definitions.",
-            "Prints mirrors for mirrorctl apply that do what a properties file of MirrorMaker 2 says, with what becomes of"
-                    + " each property; and on stderr the source profile for the daemons' hosts.",
-            "It reads the file and nothing else. Passwords are not printed."
+            "Prints the mirrors for mirrorctl apply on stdout, with the result for each property, and the source profiles on"
+                    + " stderr. Reads only the file, and never prints passwords."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)
@@ -29,19 +29,20 @@ final class MigrateMm2Command implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "As connect-mirror-maker.sh takes it.")
+    @Parameters(paramLabel = "FILE", description = "MirrorMaker 2 properties, Kafka Connect JSON or Strimzi YAML.")
     private Path file = Path.of("");
 
     @Option(
             names = "--target",
             paramLabel = "CLUSTER",
-            description = "Alias of the cluster that is copied into; needed if the file has several.")
+            description = "Alias of the destination cluster; required if the file has several.")
     private Optional<String> target = Optional.empty();
 
     @Override
     public Integer call() {
         var name = String.valueOf(file.getFileName());
-        var report = new MigrationReport(name, Mm2Migration.of(name, PropertyFiles.read(file), target));
+        var report = new MigrationReport(
+                name, TextFiles.read(file, () -> Mm2Migration.read(name, OperatorFiles.text(file), target)));
         var console = Program.of(spec).context().console();
         console.result(OutputFormat.YAML, report.mirrors());
         console.note(report.profiles());

@@ -87,7 +87,7 @@ final class Mm2MigrationTest {
                 if (!property.equals("clusters") && !property.equals("a->b.enabled")) {
                     var fate = Objects.requireNonNull(
                             migrate(Map.of(property, "1")).properties().get(property), property);
-                    assertThat(fate.text()).as(property).isNotBlank().doesNotContain("not known here");
+                    assertThat(fate.text()).as(property).isNotBlank().doesNotContain("not a known");
                 }
             }
         }
@@ -99,12 +99,12 @@ final class Mm2MigrationTest {
             value = {
                 "orders                 | orders          | ''",
                 "orders-[0-9]+          | orders-[0-9]+   | ''",
-                "a.b                    | a.b             | this name alone",
-                "(?!x).*                | (?!x).*         | is no RE2 pattern",
-                "(a)\\1                 | (a)\\1          | is no RE2 pattern",
-                "a*+                    | a*+             | is no RE2 pattern",
-                "[a-z&&[^x]]+           | (?=)[a-z&&[^x]]+| no classes within classes",
-                "(?i)orders.*           | (?i)orders.*    | for itself"
+                "a.b                    | a.b             | only this name",
+                "(?!x).*                | (?!x).*         | is not a valid RE2 pattern",
+                "(a)\\1                 | (a)\\1          | is not a valid RE2 pattern",
+                "a*+                    | a*+             | is not a valid RE2 pattern",
+                "[a-z&&[^x]]+           | (?=)[a-z&&[^x]]+| nested character classes",
+                "(?i)orders.*           | (?i)orders.*    | only to itself"
             })
     void patternsOfJavaMeanTheSameOrAreNamed(String java, String text, String remark) {
         var pattern = JavaPattern.of(java);
@@ -140,7 +140,8 @@ final class Mm2MigrationTest {
     void theValueOfAFlowIsStrongerThanThatOfAll() {
         var migration = migrate(Map.of("topics", "x", "a->b.topics", "y"));
         assertThat(migration.mirrors().get(0).topics()).containsExactly("y");
-        assertThat(migration.properties().get("topics")).isEqualTo(PropertyResult.notNeeded("a->b.topics is stronger"));
+        assertThat(migration.properties().get("topics"))
+                .isEqualTo(PropertyResult.notNeeded("a->b.topics overrides it"));
     }
 
     @Test
@@ -174,13 +175,13 @@ final class Mm2MigrationTest {
         var text =
                 "clusters=a,b\na->b.enabled=true\nb->a.enabled=true\na.bootstrap.servers=h:1\nb.bootstrap.servers=i:1\n";
         var file = Files.writeString(dir.resolve("mm2.properties"), text).toString();
-        assertThat(cluster.run("migrate-mm2", file).err()).contains("KM1007", "its flows lead to b, a", "--target");
-        assertThat(cluster.run("migrate-mm2", file, "--target", "c").err()).contains("lead to b, a");
+        assertThat(cluster.run("migrate-mm2", file).err()).contains("KM1007", "its flows are b, a", "--target");
+        assertThat(cluster.run("migrate-mm2", file, "--target", "c").err()).contains("flows are b, a");
         var run = cluster.run("migrate-mm2", file, "--target", "a");
-        assertThat(run.out()).contains("source: b", "A topic is written to on one side only", "- a\\..*");
+        assertThat(run.out()).contains("source: b", "a topic is writable on only one", "- a\\..*");
         assertThat(run.err()).contains("bootstrap.servers=i:1");
         Files.writeString(dir.resolve("mm2.properties"), "clusters=a,b\n");
-        assertThat(cluster.run("migrate-mm2", file).err()).contains("no flow between its clusters is enabled");
+        assertThat(cluster.run("migrate-mm2", file).err()).contains("no enabled replication flow");
     }
 
     @Test
@@ -200,7 +201,7 @@ final class Mm2MigrationTest {
                         + " | client.id=me",
                 "PLAIN | x.PlainLoginModule required username=\"${env:USER}\" password=\"hidden\";"
                         + " | # fill in, from ${env:USER}:",
-                "PLAIN | ${file:/etc/x:jaas} | sasl.username=\\n# write there: password in sasl.jaas.config"
+                "PLAIN | ${file:/etc/x:jaas} | sasl.username=\\n# write to this file: password in sasl.jaas.config"
             })
     void loginsBecomeSettingsAndFiles(String mechanism, String jaas, String expected) {
         var profile = migrate(Map.of(
