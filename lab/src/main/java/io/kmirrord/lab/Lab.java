@@ -34,7 +34,8 @@ public final class Lab {
         return commandLine(context).execute(args);
     }
 
-    static CommandLine commandLine(Context context) {
+    /** Returns the parser of every command, including those that only a clone has. */
+    public static CommandLine commandLine(Context context) {
         var console = context.console();
         return Mirrorctl.commandLine(
                 context,

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.releases;
+
+
+import java.util.ArrayList;
+import io.kmirrord.bridge.kafka.ops.OperationSettings;
+import io.kmirrord.bridge.server.ServerConfig;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Console;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.verb.Context;
+import io.kmirrord.daemon.config.DaemonSetting;
+import io.kmirrord.daemon.monitoring.metrics.Metric;
+import io.kmirrord.lab.Lab;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.settings.MirrorSetting;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Collects what scripts, dashboards and configuration files can depend on in this build, one item per line. */
+final class Inventory {
+    private static final String REPORT = "io.kmirrord.cli.report.";
+    private static final String LAB = "io.kmirrord.lab.";
+
+    /** The class of each JSON document, by a name that stays when the class is renamed. */
+    private static final Map<String, String> DOCUMENTS = Map.ofEntries(
+            Map.entry("apply", REPORT + "ApplyReport"),
+            Map.entry("change", REPORT + "ChangeReport"),
+            Map.entry("check", REPORT + "CheckReport"),
+            Map.entry("config", REPORT + "ConfigReport"),
+            Map.entry("demo", LAB + "demo.DemoReport"),
+            Map.entry("describe", REPORT + "DescribeReport"),
+            Map.entry("diff", REPORT + "DiffReport"),
+            Map.entry("error", REPORT + "ErrorReport"),
+            Map.entry("explain", REPORT + "Explanation"),
+            Map.entry("history", REPORT + "HistoryReport"),
+            Map.entry("lag", REPORT + "LagReport"),
+            Map.entry("list", REPORT + "ListReport"),
+            Map.entry("migrate-mm2", REPORT + "MigrationReport"),
+            Map.entry("plan", REPORT + "PlanReport"),
+            Map.entry("salvage-export", REPORT + "SalvageExportReport"),
+            Map.entry("salvage-list", REPORT + "SalvageListReport"),
+            Map.entry("salvage-prune", REPORT + "PruneReport"),
+            Map.entry("salvage-show", REPORT + "SalvageRow"),
+            Map.entry("sandbox", LAB + "sandbox.SandboxReport"),
+            Map.entry("sandbox-down", LAB + "sandbox.DownCommand$Stopped"),
+            Map.entry("state", REPORT + "StateReport"),
+            Map.entry("sync", REPORT + "SyncNowReport"),
+            Map.entry("verify", REPORT + "VerifyReport"),
+            Map.entry("verify-request", "io.kmirrord.cli.verb.VerifyCommand$Said"));
+
+    private static final Pattern TABLE = Pattern.compile("new TextTable\\(((?:\\s*\"[^\"]*\",?)+)");
+    private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
+    private static final Pattern ROUTE = Pattern.compile("case \"(/[^\"]*)\" ->");
+    private static final Pattern PROFILE_KEY = Pattern.compile("keys\\.(?:required|optional|flag)\\(\\s*\"([a-z.]+)\"");
+
+    private final Path repository;
+    private final SortedSet<String> items = new TreeSet<>();
+
+    private Inventory(Path repository) {
+        this.repository = repository;
+    }
+
+    static SortedSet<String> of(Path repository) throws IOException, ReflectiveOperationException {
+        Inventory inventory = new Inventory(repository);
+        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+        inventory.command("mirrorctl", Lab.commandLine(Context.of(new Console(nowhere, nowhere))).getCommandSpec());
+        inventory.codes();
+        inventory.documents();
+        inventory.tables();
+        inventory.settings();
+        inventory.monitoring();
+        return inventory.items;
+    }
+
+    private void command(String name, CommandSpec command) {
+        items.add("command " + name);
+        for (OptionSpec option : command.options()) {
+            for (String flag : option.names()) {
+                items.add("flag " + name + " " + flag + (option.arity().min() > 0 ? " VALUE" : ""));
+            }
+        }
+        command.subcommands().forEach((child, line) -> command(name + " " + child, line.getCommandSpec()));
+    }
+
+    private void codes() throws IllegalAccessException {
+        for (Field code : ExitCode.class.getFields()) {
+            items.add("exit-code " + code.getInt(null) + " " + code.getName());
+        }
+        for (CliError error : CliError.values()) {
+            items.add("error " + error.number() + " exits " + error.exitCode());
+        }
+        for (FailureCode code : FailureCode.values()) {
+            items.add("failure-code " + code.name());
+        }
+    }
+
+    private void documents() throws ClassNotFoundException {
+        for (Map.Entry<String, String> document : DOCUMENTS.entrySet()) {
+            JsonFields.of(Class.forName(document.getValue())).forEach(field -> items.add("json " + document.getKey() + " " + field));
+        }
+    }
+
+    /** A column is listed with all columns before it, so that appending one keeps every item and inserting one does not. */
+    private void tables() throws IOException {
+        for (Path file : sources("cli", "lab")) {
+            Matcher table = TABLE.matcher(Files.readString(file));
+            while (table.find()) {
+                StringBuilder columns = new StringBuilder("columns " + file.getFileName().toString().replace(".java", ""));
+                QUOTED.matcher(table.group(1)).results().forEach(column -> items.add(columns.append(" | ").append(column.group(1)).toString()));
+            }
+        }
+    }
+
+    private void settings() throws IOException, ReflectiveOperationException {
+        MirrorSetting.TABLE.rows().forEach(row -> items.add("setting mirror " + row.key()));
+        DaemonSetting.TABLE.rows().forEach(row -> items.add("setting daemon " + row.key()));
+        Stream.concat(ServerConfig.KEYS.stream(), OperationSettings.KEYS.stream()).forEach(key -> items.add("setting bridge " + key));
+        matches("daemon", PROFILE_KEY, "setting profile ");
+        for (String constant : List.of("MECHANISM", "UNENCRYPTED")) {
+            items.add("setting profile " + profileConstant("SaslKeys", constant));
+        }
+        items.add("setting profile " + profileConstant("OAuthKeys", "EXTENSION") + "NAME");
+        ((Collection<?>) profileConstant("TlsKeys", "ALL")).forEach(key -> items.add("setting profile " + key));
+        for (Object keys : ((Map<?, ?>) profileConstant("SaslKeys", "MECHANISMS")).values()) {
+            ((Collection<?>) keys).forEach(key -> items.add("setting profile " + key));
+        }
+    }
+
+    private static Object profileConstant(String type, String name) throws ReflectiveOperationException {
+        Field field = Class.forName("io.kmirrord.daemon.source.profile." + type).getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(null);
+    }
+
+    private void monitoring() throws IOException {
+        for (Metric metric : Metric.values()) {
+            items.add("metric " + metric.exposedName() + " " + metric.kind().name().toLowerCase(Locale.ROOT));
+            metric.labels().forEach(label -> items.add("metric " + metric.exposedName() + " label " + label));
+        }
+        matches("daemon", ROUTE, "route ");
+    }
+
+    private void matches(String module, Pattern pattern, String prefix) throws IOException {
+        for (Path file : sources(module)) {
+            pattern.matcher(Files.readString(file)).results().forEach(match -> items.add(prefix + match.group(1)));
+        }
+    }
+
+    private List<Path> sources(String... modules) throws IOException {
+        List<Path> sources = new ArrayList<>();
+        for (String module : modules) {
+            try (Stream<Path> files = Files.walk(repository.resolve(module).resolve("src/main/java"))) {
+                files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+            }
+        }
+        return sources;
+    }
+}

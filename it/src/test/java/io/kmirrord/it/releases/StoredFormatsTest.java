@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kmirrord.bridge.wire.Fence;
+import io.kmirrord.bridge.wire.Phase;
+import io.kmirrord.cli.definitions.MirrorDefinition;
+import io.kmirrord.cli.definitions.MirrorsFile;
+import io.kmirrord.cli.definitions.MirrorsYaml;
+import io.kmirrord.cli.salvage.SalvageExport;
+import io.kmirrord.daemon.replication.check.BatchCheck;
+import io.kmirrord.daemon.salvage.FreeSpace;
+import io.kmirrord.daemon.salvage.SalvageStore;
+import io.kmirrord.protocol.BatchHeader;
+import io.kmirrord.protocol.RecordBatches;
+import io.kmirrord.statemachine.codec.Decoded;
+import io.kmirrord.statemachine.codec.StateCodec;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.PartitionProgress;
+import io.kmirrord.statetopic.codec.ExportFormat;
+import io.kmirrord.statetopic.codec.ProgressCodec;
+import io.kmirrord.statetopic.export.SalvageManifest;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the code of each release wrote opens whole: writing it again with this build reproduces every stored value. */
+final class StoredFormatsTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String FIRST = "888f127";
+    private static final String SECOND = "f57735e0";
+    /** Requests between daemons of the first release. They expire within minutes, and only their expiry is still read. */
+    private static final Set<String> OBSOLETE = Set.of("TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest");
+
+    private static Path sample(String release, String file) {
+        return Path.of("src/test/resources/releases", release, file).toAbsolutePath();
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Requires every stored value at the same path; a later release may add fields. */
+    private static void requireKept(String path, JsonNode stored, JsonNode current) {
+        if (OBSOLETE.contains(stored.path("type").asText())) {
+            assertThat(current.path("expiresMs")).as(path).isEqualTo(stored.path("expiresMs"));
+        } else if (stored.isObject()) {
+            assertThat(current.isObject()).as(path).isTrue();
+            stored.properties().forEach(field -> requireKept(path + "." + field.getKey(), field.getValue(), current.path(field.getKey())));
+        } else if (stored.isArray()) {
+            assertThat(current.size()).as(path).isEqualTo(stored.size());
+            for (int index = 0; index < stored.size(); index++) {
+                requireKept(path + "[" + index + "]", stored.path(index), current.path(index));
+            }
+        } else {
+            assertThat(current.toString()).as(path).isEqualTo(stored.toString());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void stateRecords(String release) throws IOException {
+        StateCodec codec = new StateCodec();
+        List<String> lines = Files.readAllLines(sample(release, "state-records.tsv"));
+        assertThat(lines).isNotEmpty();
+        for (String line : lines) {
+            String[] stored = line.split("\t", -1);
+            Decoded decoded = codec.decode(bytes(stored[0]), stored[1].equals("null") ? null : bytes(stored[1]));
+            assertThat(decoded).as(line).isInstanceOf(Decoded.Known.class);
+            StateRecord record = ((Decoded.Known) decoded).record();
+            assertThat(codec.encode(record.key())).as("compaction needs equal key bytes").isEqualTo(bytes(stored[0]));
+            byte[] value = Objects.requireNonNullElse(codec.encode(record.value()), bytes("null"));
+            requireKept(stored[0], JSON.readTree(stored[1]), JSON.readTree(value));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        FIRST + ", export-every-type.jsonl",
+        FIRST + ", export-of-a-cluster.jsonl",
+        SECOND + ", export-every-type.jsonl",
+        SECOND + ", export-of-a-cluster.jsonl"
+    })
+    void stateExports(String release, String file) throws IOException {
+        ExportFormat format = new ExportFormat();
+        List<String> lines = Files.readAllLines(sample(release, file));
+        ExportFormat.Header header = format.header(lines.get(0));
+        requireKept("header", JSON.readTree(lines.get(0)), JSON.readTree(format.line(header)));
+        assertThat(lines).hasSize(header.records() + 1);
+        StateView view = new StateView();
+        for (String line : lines.subList(1, lines.size())) {
+            StateRecord record = format.record(line);
+            requireKept(record.key().toString(), JSON.readTree(line), JSON.readTree(format.line(record)));
+            view.apply(record);
+        }
+        assertThat(view.mirrors()).contains("west");
+        assertThat(view.partitions()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void progressRecords(String release) throws IOException {
+        ProgressCodec codec = new ProgressCodec();
+        byte[] stored = Files.readAllBytes(sample(release, "progress.json"));
+        List<PartitionProgress> partitions = codec.decode(stored);
+        assertThat(partitions).extracting(PartitionProgress::localEnd).containsExactly(1_100L, 7L);
+        requireKept("progress", JSON.readTree(stored), JSON.readTree(codec.encode(3, partitions, 1 << 20).get(0)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void fences(String release) throws IOException {
+        List<String> stored = Files.readAllLines(sample(release, "fences.txt"));
+        List<Fence> fences = stored.stream().map(Fence::parse).toList();
+        assertThat(fences).hasSize(6).allMatch(fence -> fence.mirror().equals("west") && fence.generation() == 17);
+        assertThat(fences.subList(0, 5)).extracting(Fence::toText).isEqualTo(stored.subList(0, 5));
+        // The first release names each of the 1,501 partitions; the second packs them.
+        Fence large = fences.get(5);
+        assertThat(large.exceptions()).hasSize(1_501);
+        assertThat(large.phaseOf(1_500)).isEqualTo(Phase.STOPPED);
+        assertThat(large.phaseOf(1_501)).isEqualTo(Phase.STOPPING);
+        assertThat(large.stopEpoch()).isEqualTo(1_048_576);
+    }
+
+    /** A failback replicates the marks that earlier stops left in the log. */
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void marks(String release) throws IOException {
+        ByteBuf mark = Unpooled.wrappedBuffer(Files.readAllBytes(sample(release, "mark.bin")));
+        List<BatchHeader> batches = RecordBatches.headers(mark);
+        assertThat(batches).singleElement().matches(BatchHeader::isControl).matches(batch -> RecordBatches.checksumFits(mark, batch));
+        assertThat(BatchCheck.control(mark, batches)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void salvages(String release, @TempDir Path target) throws IOException {
+        Path folder = sample(release, "salvage");
+        Path data = folder.resolve("west/orders-0/17-12-2.log");
+        String manifest = Files.readString(data.resolveSibling("17-12-2.log.manifest"));
+        requireKept("manifest", JSON.readTree(manifest), JSON.readTree(SalvageManifest.parse(manifest).text()));
+
+        SalvageStore store = new SalvageStore(folder, new SalvageStore.Owner(3, "host"), FreeSpace.OF_FILE_STORE, () -> 0);
+        List<SalvageManifest> listed = store.list();
+        assertThat(listed).hasSize(1);
+        RecordValue.Salvage salvage = listed.get(0).value();
+        assertThat(salvage.records()).isEqualTo(2);
+        List<Path> exported = new SalvageExport(listed.get(0).key(), salvage).to(target, SalvageExport.SEGMENT_BYTES);
+        assertThat(exported.get(0)).hasSameBinaryContentAs(data);
+    }
+
+    @Test
+    void mirrorDefinitions() throws IOException {
+        String stored = Files.readString(sample(SECOND, "mirrors.yaml"));
+        List<MirrorDefinition> mirrors = MirrorsFile.read("mirrors.yaml", stored, Set.of());
+        assertThat(MirrorsYaml.print(mirrors).strip()).isEqualTo(stored.strip());
+    }
+}

@@ -1,0 +1,10 @@
+mirrors:
+  west:
+    source: west
+    topics:
+      - orders.*
+      - users
+    exclude:
+      - orders.tmp
+    settings:
+      on.gap: fail
