@@ -25,11 +25,18 @@ final class Guide {
 
     private final Host host;
     private final boolean exchanged;
+    private final Path pages;
     /** Variables of the shell. */
     private final StringBuilder shell = new StringBuilder();
 
     /** @param exchanged whether he reads west for east, and east for west */
     Guide(Host host, boolean exchanged) {
+        this(host, exchanged, PAGES);
+    }
+
+    /** @param pages the {@code docs} folder of the release that is installed */
+    Guide(Host host, boolean exchanged, Path pages) {
+        this.pages = pages;
         this.host = host;
         this.exchanged = exchanged;
     }
@@ -41,12 +48,17 @@ final class Guide {
 
     /** Installs the packages at a host; exchanged as in the constructor. */
     static void install(KafkaHost at, boolean exchanged) throws Exception {
+        install(at, exchanged, PAGES);
+    }
+
+    /** As the other, by the guide of another release. */
+    static void install(KafkaHost at, boolean exchanged, Path pages) throws Exception {
         // All hosts have the same loopback device here.
         Event port = () -> {
             Path settings = at.host().path("/etc/kmirrord/main.properties");
             Files.writeString(settings, Files.readString(settings) + "\nhttp.listen=" + at.address() + ":9464\n");
         };
-        new Guide(at.host(), exchanged).follow("install.md", Map.of("systemctl enable --now kmirrord@main", port));
+        new Guide(at.host(), exchanged, pages).follow("install.md", Map.of("systemctl enable --now kmirrord@main", port));
         at.awaitServing();
     }
 
@@ -56,7 +68,7 @@ final class Guide {
      * @param before what happens just before a command, by command
      */
     void follow(String page, Map<String, Event> before) throws Exception {
-        Matcher blocks = BLOCK.matcher(named(Files.readString(PAGES.resolve(page))));
+        Matcher blocks = BLOCK.matcher(named(Files.readString(pages.resolve(page))));
         List<String> typed = new ArrayList<>();
         while (blocks.find()) {
             if (blocks.group(1).equals("properties")) {

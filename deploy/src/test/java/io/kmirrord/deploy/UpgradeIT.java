@@ -3,6 +3,8 @@ package io.kmirrord.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.nio.file.StandardCopyOption;
 import io.kmirrord.testkit.compare.ClusterReader;
 import io.kmirrord.testkit.workload.ContinuousLoad;
 import io.kmirrord.testkit.workload.LoadAudit;
@@ -17,9 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Packages are installed, upgraded and removed by the guides, on a host whose topic follows its source all the time. */
+/**
+ * The packages of the previous release are installed by its own guides, then upgraded and removed by the current guides, on a
+ * host that replicates a topic all the time.
+ */
 @Tag("packages")
 final class UpgradeIT {
+    private static final String PREVIOUS_RELEASE = "f57735e0a4e5a3854c9346ad603b8cb17ee49309";
     private static final String TOPIC = "orders";
     private static final String BRIDGE = "/usr/share/kmirrord/bridge";
     private static final List<String> SETTINGS =
@@ -33,6 +39,9 @@ final class UpgradeIT {
     @Timeout(1800)
     void noRecordIsLostWhilePackagesComeAndGo() throws Exception {
         Host.assumePossible(folder);
+        Tool build = Tool.run(Map.of(), List.of("src/test/sh/build-release", PREVIOUS_RELEASE), Duration.ofMinutes(10));
+        assertThat(build.exitCode()).as(build.output()).isZero();
+        Path previous = Path.of(build.output().strip());
         try (KafkaHost west = KafkaHost.start(folder, "west");
                 KafkaHost east = KafkaHost.start(folder, "east")) {
             west.createTopic(TOPIC, 3);
@@ -40,8 +49,7 @@ final class UpgradeIT {
             Guide operator = new Guide(east.host(), false);
             LoadSpec spec = new LoadSpec(TOPIC, 3, 1, 200, 100, 20);
             try (ContinuousLoad load = ContinuousLoad.start(west.bootstrapServers(), spec)) {
-                Guide.install(east, false);
-                operator.follow("runbooks/first-mirror.md", Map.of());
+                installPrevious(east, previous);
                 upgrade(operator, east);
                 written = load.stop();
             }
@@ -54,6 +62,14 @@ final class UpgradeIT {
                         .isGreaterThanOrEqualTo(written.acknowledged().size());
             }
         }
+    }
+
+    private static void installPrevious(KafkaHost east, Path release) throws Exception {
+        for (String name : Packages.NAMES) {
+            Files.copy(release.resolve(name + ".deb"), east.host().path("/root/" + name + ".deb"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        Guide.install(east, false, release.resolve("docs"));
+        new Guide(east.host(), false, release.resolve("docs")).follow("runbooks/first-mirror.md", Map.of());
     }
 
     private void upgrade(Guide operator, KafkaHost east) throws Exception {

@@ -3,100 +3,166 @@ package io.kmirrord.it.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Comparator;
+import java.util.stream.Stream;
+import io.kmirrord.it.fixture.ClusterOffsets;
 import io.kmirrord.it.fixture.Console;
-import io.kmirrord.it.fixture.MirrorFixture;
+import io.kmirrord.it.fixture.Mirrors;
 import io.kmirrord.it.fixture.Release;
-import io.kmirrord.it.fixture.Site;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.compare.ClusterReader;
 import io.kmirrord.testkit.junit.Clusters;
-import io.kmirrord.testkit.mirror.Daemons;
 import io.kmirrord.testkit.process.Poll;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.time.Duration;
+import io.kmirrord.testkit.workload.ContinuousLoad;
+import io.kmirrord.testkit.workload.LoadAudit;
+import io.kmirrord.testkit.workload.LoadResult;
+import io.kmirrord.testkit.workload.LoadSpec;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * An upgrade as the runbook has it: the bridges first, node by node, then the daemons. Needs a clone of the repository with the
- * release before, built by {@code ./mvnw package -DskipTests}.
+ * Upgrades from each released commit as the runbook describes it, under load and with unchanged daemon files: first the bridges,
+ * then the daemons. The earlier release's own {@code mirrorctl} creates and starts the mirror.
  */
-@EnabledIfSystemProperty(
-        named = "kmirrord.former",
-        matches = ".+",
-        disabledReason = "-Dtest.jvm.args=-Dkmirrord.former=FOLDER names a built clone of the release before")
 @Tag("packages")
+@Timeout(900)
 final class UpgradeIT {
-    private static final Duration IN_SYNC = Duration.ofMinutes(3);
-    private static final List<String> STATE_TOPICS = List.of("__mirror_state", "__mirror_progress");
+    private static final String BEFORE_PROFILES = "888f127a01d438c4e901d5a6b35e396abf919288";
+    private static final String WITH_PROFILES = "f57735e0a4e5a3854c9346ad603b8cb17ee49309";
+    private static final String MIRROR = "west";
+    private static final String REJECTED = "Mirror forged cannot replicate";
+    private static final int PARTITIONS = 2;
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
+    private static KafkaCluster source;
+
+    @BeforeAll
+    static void startSource() {
+        source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
+    }
+
     @Test
-    void copiesGoOnThroughAnUpgradeAndStopAfterwards() throws Exception {
-        Release former = Release.builtIn(Path.of(System.getProperty("kmirrord.former")));
-        Path jar = Files.copy(former.bridge(), CLUSTERS.dir().resolve("storage-bridge.jar"));
-        KafkaCluster source = CLUSTERS.start("source", KafkaCluster.builder().brokers(2));
-        Site site = CLUSTERS.manage(
-                Site.start(CLUSTERS, "destination", KafkaCluster.builder().brokers(3), former.withBridge(jar)));
-        MirrorFixture fixture = MirrorFixture.between(CLUSTERS, MirrorFixture.MIRROR, source, site, Map.of());
-        fixture.startTopics(List.of("(before|after)"));
-        try (Copy copy = Copy.start(fixture, "before", 3)) {
-            replace(jar, Release.present().bridge());
-            for (KafkaNode node : site.cluster().brokers()) {
-                assertThat(node.stop()).isTrue();
-                node.start();
-                awaitInSync(site.cluster());
-                copy.awaitProgress(0);
-            }
-            Daemons present = CLUSTERS.manage(site.daemonsOf(Release.present()));
-            for (KafkaNode node : site.cluster().brokers()) {
-                assertThat(site.daemons().beside(node.id()).stop()).isTrue();
-                present.beside(node.id()).start();
-                for (int partition = 0; partition < 3; partition++) {
-                    copy.awaitProgress(partition);
-                }
-            }
-            try (Copy later = Copy.start(fixture, "after", 3)) {
-                later.requireEqual();
-            }
-            copy.requireEqual();
-        }
-        Console failover = Console.at(site.cluster(), "failover", MirrorFixture.MIRROR, "--timeout", "180s");
-        assertThat(failover.exitCode()).as(failover.out() + failover.err()).isZero();
-    }
+    void aMirrorThatNamesItsSourceByAddressKeepsRunningAndNoForgedAddressIsAccepted() throws Exception {
+        try (UpgradedSite site = new UpgradedSite(CLUSTERS, "from-888f127", Release.released(BEFORE_PROFILES), Map.of());
+                ServerSocketChannel decoy = decoy();
+                ContinuousLoad load = replicate(site, "orders", source.bootstrapServers())) {
+            upgrade(site, "orders", "--unset source.bootstrap.servers --set source.profile=NAME");
 
-    /** As packages do it: a node that runs keeps the file that it was started with. */
-    private static void replace(Path jar, Path by) throws Exception {
-        Path next = Files.copy(by, jar.resolveSibling("storage-bridge.new"));
-        Files.move(next, jar, StandardCopyOption.ATOMIC_MOVE);
-    }
+            forge(site, decoy);
+            int node = site.cluster().brokers().get(0).id();
+            site.awaitReady(node, REJECTED);
+            site.restartDaemon(node);
+            assertThat(site.awaitReady(node, REJECTED)).contains("keeps replicating");
+            awaitProgress(site, "orders");
 
-    private static void awaitInSync(KafkaCluster cluster) throws Exception {
-        try (Admin admin = cluster.admin()) {
-            assertThat(Poll.until(IN_SYNC, () -> isInSync(admin))).isTrue();
+            Console create = Console.at(site.cluster(), "create", "east", "--source", source.bootstrapServers());
+            assertThat(create.exitCode()).as(create.err()).isEqualTo(3);
+            assertThat(create.err()).contains("KM2027");
+            failOver(site, "orders", load.stop(), "--confirm", MIRROR);
+            assertThat(decoy.accept()).as("a connection to the forged address").isNull();
         }
     }
 
-    private static boolean isInSync(Admin admin) {
-        return admin
-                .describeTopics(STATE_TOPICS)
-                .allTopicNames()
-                .toCompletionStage()
-                .toCompletableFuture()
-                .join()
-                .values()
-                .stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .allMatch(partition ->
-                        partition.isr().size() == partition.replicas().size());
+    @Test
+    void aMirrorWithAProfileKeepsRunningAndAnAddressForgedBeforeTheUpgradeStaysRejected() throws Exception {
+        Map<String, Map<String, String>> profiles = Map.of("west", Map.of("bootstrap.servers", source.bootstrapServers()));
+        try (UpgradedSite site = new UpgradedSite(CLUSTERS, "from-f57735e0", Release.released(WITH_PROFILES), profiles);
+                ServerSocketChannel decoy = decoy();
+                ContinuousLoad load = replicate(site, "users", "west")) {
+            forge(site, decoy);
+            upgrade(site, "users", REJECTED);
+            failOver(site, "users", load.stop(), "--yes");
+            assertThat(decoy.accept()).as("a connection to the forged address").isNull();
+        }
+    }
+
+    /** Returns a loopback port that only queues connections. */
+    private static ServerSocketChannel decoy() throws IOException {
+        ServerSocketChannel decoy = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        decoy.configureBlocking(false);
+        return decoy;
+    }
+
+    /** Writes a mirror straight to the state topic, as any client with WRITE on it can. */
+    private static void forge(UpgradedSite site, ServerSocketChannel decoy) {
+        try (Mirrors mirrors = Mirrors.open(site.cluster().bootstrapServers())) {
+            mirrors.define("forged", Map.of("source.bootstrap.servers", "127.0.0.1:" + decoy.socket().getLocalPort()));
+        }
+    }
+
+    private static ContinuousLoad replicate(UpgradedSite site, String topic, String namedSource) throws Exception {
+        try (ClusterOffsets west = new ClusterOffsets(source.bootstrapServers())) {
+            west.admin().createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) 1))).all().get();
+        }
+        site.formerMirrorctl("create", MIRROR, "--source", namedSource, "--topics", topic);
+        site.formerMirrorctl("start", MIRROR);
+        return ContinuousLoad.start(source.bootstrapServers(), new LoadSpec(topic, PARTITIONS, 1, 50, 100, 10));
+    }
+
+    /** @param note that {@code /readyz} of each upgraded daemon must show */
+    private static void upgrade(UpgradedSite site, String topic, String note) throws IOException {
+        awaitProgress(site, topic);
+        site.formerMirrorctl("state", "export", site.dir().resolve("state.jsonl").toString());
+        site.upgradeBridges();
+        awaitProgress(site, topic);
+        // Daemons of the first release depend on the daemon on the active controller's node, so that one goes last.
+        List<KafkaNode> controllersLast = site.cluster().brokers().stream()
+                .sorted(Comparator.comparing(site.cluster().controllers()::contains))
+                .toList();
+        for (KafkaNode node : controllersLast) {
+            site.restartDaemon(node.id());
+            site.awaitReady(node.id(), note);
+            awaitProgress(site, topic);
+        }
+    }
+
+    /** Waits until every partition has replicated a record that was written after this call. */
+    private static void awaitProgress(UpgradedSite site, String topic) {
+        try (ClusterOffsets west = new ClusterOffsets(source.bootstrapServers())) {
+            west.of(List.of(topic)).forEach((partition, end) -> awaitOffset(site, partition, end.highWatermark() + 1));
+        }
+    }
+
+    private static void awaitOffset(UpgradedSite site, TopicPartition partition, long offset) {
+        try (ClusterOffsets east = new ClusterOffsets(site.cluster().bootstrapServers())) {
+            boolean reached = Poll.until(
+                    UpgradedSite.PATIENCE,
+                    () -> east.find(partition).filter(now -> now.highWatermark() >= offset).isPresent());
+            assertThat(reached).as(() -> partition + " did not reach offset " + offset + "\n" + site.logs()).isTrue();
+        }
+    }
+
+    /** Requires equal bytes on every replica, a successful failover, and every acknowledged record after it. */
+    private static void failOver(UpgradedSite site, String topic, LoadResult written, String... confirmation) {
+        try (ClusterOffsets west = new ClusterOffsets(source.bootstrapServers())) {
+            assertThat(Poll.until(UpgradedSite.PATIENCE, () -> west.everyTransactionHasItsMarker(List.of(topic)))).isTrue();
+            west.of(List.of(topic)).forEach((partition, end) -> awaitOffset(site, partition, end.highWatermark()));
+        }
+        succeeds(site, List.of("verify", MIRROR));
+        succeeds(site, Stream.concat(Stream.of("failover", MIRROR), Stream.of(confirmation)).toList());
+        try (ClusterReader reader = new ClusterReader("destination", site.cluster().bootstrapServers())) {
+            LoadAudit audit = LoadAudit.check(reader, written);
+            assertThat(audit.problems()).isEmpty();
+            assertThat(audit.checked()).isPositive().isGreaterThanOrEqualTo(written.acknowledged().size());
+        }
+    }
+
+    private static void succeeds(UpgradedSite site, List<String> command) {
+        Console run = Console.at(site.cluster(), Stream.concat(command.stream(), Stream.of("--timeout", "180s")).toArray(String[]::new));
+        assertThat(run.exitCode()).as(() -> run.out() + run.err() + site.logs()).isZero();
     }
 }

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.it.fixture.Release;
+import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.mirror.Bridges;
+import io.kmirrord.testkit.mirror.DaemonProcess;
+import io.kmirrord.testkit.mirror.ProfileFiles;
+import io.kmirrord.testkit.process.FreePorts;
+import io.kmirrord.testkit.process.JavaCommand;
+import io.kmirrord.testkit.process.Poll;
+import io.kmirrord.testkit.process.SupervisedProcess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+
+/**
+ * A destination that starts on an earlier release and is upgraded in place. The daemons' files have only settings that an
+ * operator of that release had: testkit's {@code Daemons} allows every source address, which would hide a rejected one. Not
+ * thread-safe.
+ */
+final class UpgradedSite implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private final Release former;
+    private final Path dir;
+    private final Path jar;
+    private final KafkaCluster cluster;
+    private final Map<Integer, Map<String, String>> settings = new TreeMap<>();
+    private final Map<Integer, DaemonProcess> daemons = new TreeMap<>();
+    private int commands;
+
+    /** @param profiles source profiles by name; none for a release that predates them */
+    UpgradedSite(Clusters clusters, String name, Release former, Map<String, Map<String, String>> profiles) throws IOException {
+        this.former = former;
+        dir = Files.createDirectories(clusters.dir().resolve(name + "-files").toAbsolutePath());
+        jar = Files.copy(former.bridge(), dir.resolve("storage-bridge.jar"));
+        Bridges bridges = new Bridges(jar, clusters.socketDir(), Map.of());
+        cluster = clusters.start(name, bridges.installIn(KafkaCluster.builder().brokers(2)));
+        ProfileFiles files = new ProfileFiles(dir.resolve("sources"));
+        profiles.forEach(files::write);
+        for (KafkaNode node : cluster.brokers()) {
+            Map<String, String> file = new TreeMap<>(Map.of(
+                    "bootstrap.servers", cluster.bootstrapServers(),
+                    "bridge.socket", bridges.socket(node.id()).toString(),
+                    "data.dir", dir.resolve("data-" + node.id()).toString(),
+                    "http.listen", "127.0.0.1:" + FreePorts.pick(1, new Random()).get(0),
+                    "retry.backoff.max.ms", "1000"));
+            if (!profiles.isEmpty()) {
+                file.put("sources.dir", files.dir().toString());
+            }
+            settings.put(node.id(), file);
+            startDaemon(node.id(), former);
+        }
+    }
+
+    KafkaCluster cluster() {
+        return cluster;
+    }
+
+    Path dir() {
+        return dir;
+    }
+
+    private void startDaemon(int node, Release release) {
+        Map<String, String> file = settings.getOrDefault(node, Map.of());
+        daemons.put(node, new DaemonProcess("kmirrord-" + node, dir, release.classPath(), file).start());
+    }
+
+    /** Runs the earlier release's {@code mirrorctl} until it succeeds: a start fails until the daemons have sent heartbeats. */
+    void formerMirrorctl(String... arguments) throws IOException {
+        List<String> line = new ArrayList<>(List.of(arguments));
+        line.addAll(List.of("--bootstrap-server", cluster.bootstrapServers()));
+        Path log = dir.resolve("mirrorctl-" + ++commands + ".log");
+        JavaCommand command = new JavaCommand("mirrorctl", "io.kmirrord.cli.Mirrorctl", former.classPath())
+                .jvmOptions(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"))
+                .arguments(line);
+        boolean succeeded = Poll.until(PATIENCE, () -> {
+            try (SupervisedProcess process = SupervisedProcess.start(command.build(dir, log))) {
+                return process.awaitExit(PATIENCE) && process.exitCode().orElseThrow() == 0;
+            }
+        });
+        assertThat(succeeded).as("%s%n%s%n%s", line, Files.readString(log), logs()).isTrue();
+    }
+
+    /** Replaces the jar as a package does, then restarts the brokers one by one. */
+    void upgradeBridges() throws IOException {
+        Path next = Files.copy(Release.present().bridge(), jar.resolveSibling("storage-bridge.new"));
+        Files.move(next, jar, StandardCopyOption.ATOMIC_MOVE);
+        for (KafkaNode node : cluster.brokers()) {
+            assertThat(node.stop()).isTrue();
+            node.start();
+            cluster.awaitReady(PATIENCE);
+            try (Admin admin = cluster.admin()) {
+                assertThat(Poll.until(PATIENCE, () -> isInSync(admin))).isTrue();
+            }
+        }
+    }
+
+    private static boolean isInSync(Admin admin) {
+        return admin.describeTopics(List.of("__mirror_state", "__mirror_progress"))
+                .allTopicNames()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join()
+                .values()
+                .stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .allMatch(partition -> partition.isr().size() == partition.replicas().size());
+    }
+
+    /** Restarts the daemon of a node on this build, with the same settings. */
+    void restartDaemon(int node) {
+        assertThat(daemons.get(node)).matches(DaemonProcess::stop, "stops on SIGTERM");
+        startDaemon(node, Release.present());
+    }
+
+    /** Waits until {@code /readyz} of a node's daemon responds with 200 and a text; returns the page. */
+    String awaitReady(int node, String text) {
+        URI page = URI.create("http://" + settings.getOrDefault(node, Map.of()).get("http.listen") + "/readyz");
+        StringBuilder last = new StringBuilder();
+        boolean ready = Poll.until(PATIENCE, () -> {
+            last.setLength(0);
+            try (InputStream body = page.toURL().openStream()) {
+                return last.append(new String(body.readAllBytes(), StandardCharsets.UTF_8)).indexOf(text) >= 0;
+            } catch (IOException e) {
+                last.append(e);
+                return false;
+            }
+        });
+        assertThat(ready).as(() -> page + " lacks '" + text + "': " + last + "\n" + logs()).isTrue();
+        return last.toString();
+    }
+
+    String logs() {
+        return daemons.values().stream()
+                .map(daemon -> "== " + daemon.name() + "\n" + daemon.logTail(25))
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public void close() {
+        daemons.values().forEach(DaemonProcess::close);
+        cluster.close();
+    }
+}
