@@ -58,7 +58,8 @@ final class Guide {
             Path settings = at.host().path("/etc/kmirrord/main.properties");
             Files.writeString(settings, Files.readString(settings) + "\nhttp.listen=" + at.address() + ":9464\n");
         };
-        new Guide(at.host(), exchanged, pages).follow("install.md", Map.of("systemctl enable --now kmirrord@main", port));
+        new Guide(at.host(), exchanged, pages)
+                .follow("install.md", Map.of("systemctl enable --now kmirrord@main", port));
         at.awaitServing();
     }
 

@@ -3,8 +3,6 @@ package io.kmirrord.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.nio.file.StandardCopyOption;
 import io.kmirrord.testkit.compare.ClusterReader;
 import io.kmirrord.testkit.workload.ContinuousLoad;
 import io.kmirrord.testkit.workload.LoadAudit;
@@ -12,6 +10,8 @@ import io.kmirrord.testkit.workload.LoadResult;
 import io.kmirrord.testkit.workload.LoadSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +66,10 @@ final class UpgradeIT {
 
     private static void installPrevious(KafkaHost east, Path release) throws Exception {
         for (String name : Packages.NAMES) {
-            Files.copy(release.resolve(name + ".deb"), east.host().path("/root/" + name + ".deb"), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(
+                    release.resolve(name + ".deb"),
+                    east.host().path("/root/" + name + ".deb"),
+                    StandardCopyOption.REPLACE_EXISTING);
         }
         Guide.install(east, false, release.resolve("docs"));
         new Guide(east.host(), false, release.resolve("docs")).follow("runbooks/first-mirror.md", Map.of());

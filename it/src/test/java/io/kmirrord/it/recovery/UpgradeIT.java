@@ -3,8 +3,6 @@ package io.kmirrord.it.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Comparator;
-import java.util.stream.Stream;
 import io.kmirrord.it.fixture.ClusterOffsets;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Mirrors;
@@ -22,8 +20,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,7 +57,8 @@ final class UpgradeIT {
 
     @Test
     void aMirrorThatNamesItsSourceByAddressKeepsRunningAndNoForgedAddressIsAccepted() throws Exception {
-        try (UpgradedSite site = new UpgradedSite(CLUSTERS, "from-888f127", Release.released(BEFORE_PROFILES), Map.of());
+        try (UpgradedSite site =
+                        new UpgradedSite(CLUSTERS, "from-888f127", Release.released(BEFORE_PROFILES), Map.of());
                 ServerSocketChannel decoy = decoy();
                 ContinuousLoad load = replicate(site, "orders", source.bootstrapServers())) {
             upgrade(site, "orders", "--unset source.bootstrap.servers --set source.profile=NAME");
@@ -79,8 +80,10 @@ final class UpgradeIT {
 
     @Test
     void aMirrorWithAProfileKeepsRunningAndAnAddressForgedBeforeTheUpgradeStaysRejected() throws Exception {
-        Map<String, Map<String, String>> profiles = Map.of("west", Map.of("bootstrap.servers", source.bootstrapServers()));
-        try (UpgradedSite site = new UpgradedSite(CLUSTERS, "from-f57735e0", Release.released(WITH_PROFILES), profiles);
+        Map<String, Map<String, String>> profiles =
+                Map.of("west", Map.of("bootstrap.servers", source.bootstrapServers()));
+        try (UpgradedSite site =
+                        new UpgradedSite(CLUSTERS, "from-f57735e0", Release.released(WITH_PROFILES), profiles);
                 ServerSocketChannel decoy = decoy();
                 ContinuousLoad load = replicate(site, "users", "west")) {
             forge(site, decoy);
@@ -92,7 +95,8 @@ final class UpgradeIT {
 
     /** Returns a loopback port that only queues connections. */
     private static ServerSocketChannel decoy() throws IOException {
-        ServerSocketChannel decoy = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        ServerSocketChannel decoy =
+                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         decoy.configureBlocking(false);
         return decoy;
     }
@@ -100,13 +104,20 @@ final class UpgradeIT {
     /** Writes a mirror straight to the state topic, as any client with WRITE on it can. */
     private static void forge(UpgradedSite site, ServerSocketChannel decoy) {
         try (Mirrors mirrors = Mirrors.open(site.cluster().bootstrapServers())) {
-            mirrors.define("forged", Map.of("source.bootstrap.servers", "127.0.0.1:" + decoy.socket().getLocalPort()));
+            mirrors.define(
+                    "forged",
+                    Map.of(
+                            "source.bootstrap.servers",
+                            "127.0.0.1:" + decoy.socket().getLocalPort()));
         }
     }
 
     private static ContinuousLoad replicate(UpgradedSite site, String topic, String namedSource) throws Exception {
         try (ClusterOffsets west = new ClusterOffsets(source.bootstrapServers())) {
-            west.admin().createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) 1))).all().get();
+            west.admin()
+                    .createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) 1)))
+                    .all()
+                    .get();
         }
         site.formerMirrorctl("create", MIRROR, "--source", namedSource, "--topics", topic);
         site.formerMirrorctl("start", MIRROR);
@@ -116,7 +127,8 @@ final class UpgradeIT {
     /** @param note that {@code /readyz} of each upgraded daemon must show */
     private static void upgrade(UpgradedSite site, String topic, String note) throws IOException {
         awaitProgress(site, topic);
-        site.formerMirrorctl("state", "export", site.dir().resolve("state.jsonl").toString());
+        site.formerMirrorctl(
+                "state", "export", site.dir().resolve("state.jsonl").toString());
         site.upgradeBridges();
         awaitProgress(site, topic);
         // Daemons of the first release depend on the daemon on the active controller's node, so that one goes last.
@@ -141,28 +153,41 @@ final class UpgradeIT {
         try (ClusterOffsets east = new ClusterOffsets(site.cluster().bootstrapServers())) {
             boolean reached = Poll.until(
                     UpgradedSite.PATIENCE,
-                    () -> east.find(partition).filter(now -> now.highWatermark() >= offset).isPresent());
-            assertThat(reached).as(() -> partition + " did not reach offset " + offset + "\n" + site.logs()).isTrue();
+                    () -> east.find(partition)
+                            .filter(now -> now.highWatermark() >= offset)
+                            .isPresent());
+            assertThat(reached)
+                    .as(() -> partition + " did not reach offset " + offset + "\n" + site.logs())
+                    .isTrue();
         }
     }
 
     /** Requires equal bytes on every replica, a successful failover, and every acknowledged record after it. */
     private static void failOver(UpgradedSite site, String topic, LoadResult written, String... confirmation) {
         try (ClusterOffsets west = new ClusterOffsets(source.bootstrapServers())) {
-            assertThat(Poll.until(UpgradedSite.PATIENCE, () -> west.everyTransactionHasItsMarker(List.of(topic)))).isTrue();
+            assertThat(Poll.until(UpgradedSite.PATIENCE, () -> west.everyTransactionHasItsMarker(List.of(topic))))
+                    .isTrue();
             west.of(List.of(topic)).forEach((partition, end) -> awaitOffset(site, partition, end.highWatermark()));
         }
         succeeds(site, List.of("verify", MIRROR));
-        succeeds(site, Stream.concat(Stream.of("failover", MIRROR), Stream.of(confirmation)).toList());
-        try (ClusterReader reader = new ClusterReader("destination", site.cluster().bootstrapServers())) {
+        succeeds(
+                site,
+                Stream.concat(Stream.of("failover", MIRROR), Stream.of(confirmation))
+                        .toList());
+        try (ClusterReader reader =
+                new ClusterReader("destination", site.cluster().bootstrapServers())) {
             LoadAudit audit = LoadAudit.check(reader, written);
             assertThat(audit.problems()).isEmpty();
-            assertThat(audit.checked()).isPositive().isGreaterThanOrEqualTo(written.acknowledged().size());
+            assertThat(audit.checked())
+                    .isPositive()
+                    .isGreaterThanOrEqualTo(written.acknowledged().size());
         }
     }
 
     private static void succeeds(UpgradedSite site, List<String> command) {
-        Console run = Console.at(site.cluster(), Stream.concat(command.stream(), Stream.of("--timeout", "180s")).toArray(String[]::new));
+        Console run = Console.at(
+                site.cluster(),
+                Stream.concat(command.stream(), Stream.of("--timeout", "180s")).toArray(String[]::new));
         assertThat(run.exitCode()).as(() -> run.out() + run.err() + site.logs()).isZero();
     }
 }

@@ -47,7 +47,8 @@ final class UpgradedSite implements AutoCloseable {
     private int commands;
 
     /** @param profiles source profiles by name; none for a release that predates them */
-    UpgradedSite(Clusters clusters, String name, Release former, Map<String, Map<String, String>> profiles) throws IOException {
+    UpgradedSite(Clusters clusters, String name, Release former, Map<String, Map<String, String>> profiles)
+            throws IOException {
         this.former = former;
         dir = Files.createDirectories(clusters.dir().resolve(name + "-files").toAbsolutePath());
         jar = Files.copy(former.bridge(), dir.resolve("storage-bridge.jar"));
@@ -60,7 +61,8 @@ final class UpgradedSite implements AutoCloseable {
                     "bootstrap.servers", cluster.bootstrapServers(),
                     "bridge.socket", bridges.socket(node.id()).toString(),
                     "data.dir", dir.resolve("data-" + node.id()).toString(),
-                    "http.listen", "127.0.0.1:" + FreePorts.pick(1, new Random()).get(0),
+                    "http.listen",
+                            "127.0.0.1:" + FreePorts.pick(1, new Random()).get(0),
                     "retry.backoff.max.ms", "1000"));
             if (!profiles.isEmpty()) {
                 file.put("sources.dir", files.dir().toString());
@@ -96,7 +98,9 @@ final class UpgradedSite implements AutoCloseable {
                 return process.awaitExit(PATIENCE) && process.exitCode().orElseThrow() == 0;
             }
         });
-        assertThat(succeeded).as("%s%n%s%n%s", line, Files.readString(log), logs()).isTrue();
+        assertThat(succeeded)
+                .as("%s%n%s%n%s", line, Files.readString(log), logs())
+                .isTrue();
     }
 
     /** Replaces the jar as a package does, then restarts the brokers one by one. */
@@ -114,7 +118,8 @@ final class UpgradedSite implements AutoCloseable {
     }
 
     private static boolean isInSync(Admin admin) {
-        return admin.describeTopics(List.of("__mirror_state", "__mirror_progress"))
+        return admin
+                .describeTopics(List.of("__mirror_state", "__mirror_progress"))
                 .allTopicNames()
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -122,7 +127,8 @@ final class UpgradedSite implements AutoCloseable {
                 .values()
                 .stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .allMatch(partition -> partition.isr().size() == partition.replicas().size());
+                .allMatch(partition ->
+                        partition.isr().size() == partition.replicas().size());
     }
 
     /** Restarts the daemon of a node on this build, with the same settings. */
@@ -138,13 +144,17 @@ final class UpgradedSite implements AutoCloseable {
         boolean ready = Poll.until(PATIENCE, () -> {
             last.setLength(0);
             try (InputStream body = page.toURL().openStream()) {
-                return last.append(new String(body.readAllBytes(), StandardCharsets.UTF_8)).indexOf(text) >= 0;
+                return last.append(new String(body.readAllBytes(), StandardCharsets.UTF_8))
+                                .indexOf(text)
+                        >= 0;
             } catch (IOException e) {
                 last.append(e);
                 return false;
             }
         });
-        assertThat(ready).as(() -> page + " lacks '" + text + "': " + last + "\n" + logs()).isTrue();
+        assertThat(ready)
+                .as(() -> page + " lacks '" + text + "': " + last + "\n" + logs())
+                .isTrue();
         return last.toString();
     }
 

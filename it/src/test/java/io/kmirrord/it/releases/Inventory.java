@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.releases;
 
-
-import java.util.ArrayList;
 import io.kmirrord.bridge.kafka.ops.OperationSettings;
 import io.kmirrord.bridge.server.ServerConfig;
 import io.kmirrord.cli.io.CliError;
@@ -20,6 +18,7 @@ import java.io.Writer;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +78,9 @@ final class Inventory {
     static SortedSet<String> of(Path repository) throws IOException, ReflectiveOperationException {
         Inventory inventory = new Inventory(repository);
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-        inventory.command("mirrorctl", Lab.commandLine(Context.of(new Console(nowhere, nowhere))).getCommandSpec());
+        inventory.command(
+                "mirrorctl",
+                Lab.commandLine(Context.of(new Console(nowhere, nowhere))).getCommandSpec());
         inventory.codes();
         inventory.documents();
         inventory.tables();
@@ -112,7 +113,8 @@ final class Inventory {
 
     private void documents() throws ClassNotFoundException {
         for (Map.Entry<String, String> document : DOCUMENTS.entrySet()) {
-            JsonFields.of(Class.forName(document.getValue())).forEach(field -> items.add("json " + document.getKey() + " " + field));
+            JsonFields.of(Class.forName(document.getValue()))
+                    .forEach(field -> items.add("json " + document.getKey() + " " + field));
         }
     }
 
@@ -121,8 +123,12 @@ final class Inventory {
         for (Path file : sources("cli", "lab")) {
             Matcher table = TABLE.matcher(Files.readString(file));
             while (table.find()) {
-                StringBuilder columns = new StringBuilder("columns " + file.getFileName().toString().replace(".java", ""));
-                QUOTED.matcher(table.group(1)).results().forEach(column -> items.add(columns.append(" | ").append(column.group(1)).toString()));
+                StringBuilder columns = new StringBuilder(
+                        "columns " + file.getFileName().toString().replace(".java", ""));
+                QUOTED.matcher(table.group(1))
+                        .results()
+                        .forEach(column -> items.add(
+                                columns.append(" | ").append(column.group(1)).toString()));
             }
         }
     }
@@ -130,7 +136,8 @@ final class Inventory {
     private void settings() throws IOException, ReflectiveOperationException {
         MirrorSetting.TABLE.rows().forEach(row -> items.add("setting mirror " + row.key()));
         DaemonSetting.TABLE.rows().forEach(row -> items.add("setting daemon " + row.key()));
-        Stream.concat(ServerConfig.KEYS.stream(), OperationSettings.KEYS.stream()).forEach(key -> items.add("setting bridge " + key));
+        Stream.concat(ServerConfig.KEYS.stream(), OperationSettings.KEYS.stream())
+                .forEach(key -> items.add("setting bridge " + key));
         matches("daemon", PROFILE_KEY, "setting profile ");
         for (String constant : List.of("MECHANISM", "UNENCRYPTED")) {
             items.add("setting profile " + profileConstant("SaslKeys", constant));
@@ -150,7 +157,8 @@ final class Inventory {
 
     private void monitoring() throws IOException {
         for (Metric metric : Metric.values()) {
-            items.add("metric " + metric.exposedName() + " " + metric.kind().name().toLowerCase(Locale.ROOT));
+            items.add("metric " + metric.exposedName() + " "
+                    + metric.kind().name().toLowerCase(Locale.ROOT));
             metric.labels().forEach(label -> items.add("metric " + metric.exposedName() + " label " + label));
         }
         matches("daemon", ROUTE, "route ");

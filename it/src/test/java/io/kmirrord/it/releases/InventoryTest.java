@@ -38,7 +38,9 @@ final class InventoryTest {
         assertThat(items(release + "/inventory.txt"))
                 .isNotEmpty()
                 .filteredOn(item -> !CURRENT.contains(item) && !withdrawn.contains(item))
-                .as("items of release %s that this build lacks; restore them, as deprecated aliases if necessary", release)
+                .as(
+                        "items of release %s that this build lacks; restore them, as deprecated aliases if necessary",
+                        release)
                 .isEmpty();
     }
 

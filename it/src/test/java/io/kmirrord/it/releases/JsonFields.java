@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.releases;
 
-
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
@@ -31,7 +30,8 @@ final class JsonFields {
                 fields.add(path + " = " + MAPPER.valueToTree(constant).asText());
             }
         } else if (type.isRecordType()) {
-            for (BeanPropertyDefinition field : MAPPER.getSerializationConfig().introspect(type).findProperties()) {
+            for (BeanPropertyDefinition field :
+                    MAPPER.getSerializationConfig().introspect(type).findProperties()) {
                 if (field.couldSerialize()) {
                     add(path + "." + field.getName(), field.getAccessor().getType(), fields);
                 }

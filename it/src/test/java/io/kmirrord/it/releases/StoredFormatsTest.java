@@ -45,8 +45,6 @@ final class StoredFormatsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FIRST = "888f127";
     private static final String SECOND = "f57735e0";
-    /** Requests between daemons of the first release. They expire within minutes, and only their expiry is still read. */
-    private static final Set<String> OBSOLETE = Set.of("TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest");
 
     private static Path sample(String release, String file) {
         return Path.of("src/test/resources/releases", release, file).toAbsolutePath();
@@ -56,13 +54,25 @@ final class StoredFormatsTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
+    /** Requests of the first release that no daemon serves. They expire within minutes, and only their expiry is still read. */
+    private static boolean isObsolete(JsonNode stored) {
+        return switch (stored.path("type").asText()) {
+            case "TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest" -> true;
+            case "CheckRequest" -> !stored.has("nodeId");
+            case "VerifyRequest" -> !stored.has("bytesPerSecond");
+            default -> false;
+        };
+    }
+
     /** Requires every stored value at the same path; a later release may add fields. */
     private static void requireKept(String path, JsonNode stored, JsonNode current) {
-        if (OBSOLETE.contains(stored.path("type").asText())) {
+        if (isObsolete(stored)) {
             assertThat(current.path("expiresMs")).as(path).isEqualTo(stored.path("expiresMs"));
         } else if (stored.isObject()) {
             assertThat(current.isObject()).as(path).isTrue();
-            stored.properties().forEach(field -> requireKept(path + "." + field.getKey(), field.getValue(), current.path(field.getKey())));
+            stored.properties()
+                    .forEach(field ->
+                            requireKept(path + "." + field.getKey(), field.getValue(), current.path(field.getKey())));
         } else if (stored.isArray()) {
             assertThat(current.size()).as(path).isEqualTo(stored.size());
             for (int index = 0; index < stored.size(); index++) {
@@ -84,7 +94,9 @@ final class StoredFormatsTest {
             Decoded decoded = codec.decode(bytes(stored[0]), stored[1].equals("null") ? null : bytes(stored[1]));
             assertThat(decoded).as(line).isInstanceOf(Decoded.Known.class);
             StateRecord record = ((Decoded.Known) decoded).record();
-            assertThat(codec.encode(record.key())).as("compaction needs equal key bytes").isEqualTo(bytes(stored[0]));
+            assertThat(codec.encode(record.key()))
+                    .as("compaction needs equal key bytes")
+                    .isEqualTo(bytes(stored[0]));
             byte[] value = Objects.requireNonNullElse(codec.encode(record.value()), bytes("null"));
             requireKept(stored[0], JSON.readTree(stored[1]), JSON.readTree(value));
         }
@@ -120,7 +132,10 @@ final class StoredFormatsTest {
         byte[] stored = Files.readAllBytes(sample(release, "progress.json"));
         List<PartitionProgress> partitions = codec.decode(stored);
         assertThat(partitions).extracting(PartitionProgress::localEnd).containsExactly(1_100L, 7L);
-        requireKept("progress", JSON.readTree(stored), JSON.readTree(codec.encode(3, partitions, 1 << 20).get(0)));
+        requireKept(
+                "progress",
+                JSON.readTree(stored),
+                JSON.readTree(codec.encode(3, partitions, 1 << 20).get(0)));
     }
 
     @ParameterizedTest
@@ -144,7 +159,10 @@ final class StoredFormatsTest {
     void marks(String release) throws IOException {
         ByteBuf mark = Unpooled.wrappedBuffer(Files.readAllBytes(sample(release, "mark.bin")));
         List<BatchHeader> batches = RecordBatches.headers(mark);
-        assertThat(batches).singleElement().matches(BatchHeader::isControl).matches(batch -> RecordBatches.checksumFits(mark, batch));
+        assertThat(batches)
+                .singleElement()
+                .matches(BatchHeader::isControl)
+                .matches(batch -> RecordBatches.checksumFits(mark, batch));
         assertThat(BatchCheck.control(mark, batches)).isEmpty();
     }
 
@@ -154,9 +172,13 @@ final class StoredFormatsTest {
         Path folder = sample(release, "salvage");
         Path data = folder.resolve("west/orders-0/17-12-2.log");
         String manifest = Files.readString(data.resolveSibling("17-12-2.log.manifest"));
-        requireKept("manifest", JSON.readTree(manifest), JSON.readTree(SalvageManifest.parse(manifest).text()));
+        requireKept(
+                "manifest",
+                JSON.readTree(manifest),
+                JSON.readTree(SalvageManifest.parse(manifest).text()));
 
-        SalvageStore store = new SalvageStore(folder, new SalvageStore.Owner(3, "host"), FreeSpace.OF_FILE_STORE, () -> 0);
+        SalvageStore store =
+                new SalvageStore(folder, new SalvageStore.Owner(3, "host"), FreeSpace.OF_FILE_STORE, () -> 0);
         List<SalvageManifest> listed = store.list();
         assertThat(listed).hasSize(1);
         RecordValue.Salvage salvage = listed.get(0).value();

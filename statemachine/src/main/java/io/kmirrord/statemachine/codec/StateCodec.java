@@ -191,7 +191,7 @@ public final class StateCodec {
         }
         String name = node.path(TYPE).textValue();
         Class<? extends T> type =
-                types.get(FORMER_REQUESTS.contains(name) ? RecordValue.FormerRequest.class.getSimpleName() : name);
+                types.get(isFormerRequest(name, object) ? RecordValue.FormerRequest.class.getSimpleName() : name);
         if (type == null) {
             throw new UnreadableException(Decoded.Cause.UNKNOWN_TYPE, name);
         }
@@ -203,6 +203,13 @@ public final class StateCodec {
         }
         supplyAdded(object);
         return mapper.treeToValue(mayHoldOthers(bytes) ? printable(object, false) : object, type);
+    }
+
+    /** Release 0.1 also defined a CheckRequest and a VerifyRequest, with other fields than those that are served now. */
+    private static boolean isFormerRequest(String type, ObjectNode value) {
+        return FORMER_REQUESTS.contains(type)
+                || (type.equals("CheckRequest") && !value.has("nodeId") && !value.has("config"))
+                || (type.equals("VerifyRequest") && !value.has("bytesPerSecond") && !value.has("atMs"));
     }
 
     /** Returns whether a JSON text may hold characters that are not printable: as they are, or as escapes. */
