@@ -8,8 +8,12 @@ import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.config.SourcesConfig;
+import io.kmirrord.daemon.source.profile.ProfileException;
 import io.kmirrord.daemon.source.profile.SourceProfiles;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -148,6 +152,19 @@ final class InheritedSourcesTest {
         assertThat(start()).hasSize(1);
         assertThat(start(daemon(false, true))).isEqualTo(AllowedAddresses.NONE);
         assertThat(start(daemon(true, true))).isEqualTo(AllowedAddresses.ALL);
+    }
+
+    @Test
+    void notesNameAMirrorWhoseProfileIsUnusable() throws SettingsException {
+        Map<String, String> config = Map.of("source.profile", "missing");
+        define("west", config);
+        SourceProfiles profiles = new SourceProfiles(host.resolve("sources"), false, "host-1");
+        SourceSettings source = MirrorSettings.parse(config).source();
+        assertThatThrownBy(() -> profiles.of(source)).isInstanceOf(ProfileException.class);
+        assertThat(new SourceNotes(AllowedAddresses.NONE, profiles).of(view))
+                .singleElement()
+                .asString()
+                .startsWith("Mirror west: source profile 'missing'");
     }
 
     @Test
