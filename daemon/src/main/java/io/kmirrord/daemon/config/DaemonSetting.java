@@ -126,7 +126,8 @@ public final class DaemonSetting {
     static final Setting<Boolean> SOURCES_UNLISTED = TABLE.flag(
             "sources.unlisted.allowed",
             false,
-            "Whether mirrors may specify a plaintext source by its addresses, without a profile; for evaluation");
+            "Whether mirrors may specify a plaintext source by its addresses, without a profile; for evaluation."
+                    + " Setting it to either value overrides the addresses that the host inherited in an upgrade");
 
     static final Setting<Long> DISCOVERY_INTERVAL = TABLE.number(
             "discovery.interval.ms", 30_000, 100, 86_400_000, "Interval between checks for new topics on the source");
