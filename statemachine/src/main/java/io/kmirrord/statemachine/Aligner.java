@@ -12,7 +12,6 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.FollowedStart;
 import io.kmirrord.statemachine.decision.LocalLog;
 import io.kmirrord.statemachine.decision.PlannedCut;
-import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -170,8 +169,9 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
                 ? null
                 : new Failure(
                         FailureCode.CUT_OVER_LIMIT,
-                        "the confirmed truncation did not include " + Plural.of(log.leo() - seen, "record") + ", ["
-                                + seen + ".." + log.leo() + "): stop the topic to keep them");
+                        "the confirmed truncation did not include " + (log.leo() - seen)
+                                + (log.leo() - seen == 1 ? " record" : " records") + ", [" + seen + ".." + log.leo()
+                                + "): stop the topic to keep them");
     }
 
     /**
