@@ -503,7 +503,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Every tier. Two classes at a time, because the tests of the scale shard measure. -->
+      <!-- Every tier. Two classes at a time, because the shards scale and speed measure. -->
       <id>long</id>
       <properties>
         <test.groups>none() | any()</test.groups>

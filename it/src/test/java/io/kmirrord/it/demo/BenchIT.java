@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small run of the benchmark, which says nothing of speeds. */
-@Tag("scale")
+@Tag("speed")
 final class BenchIT {
     @TempDir
     Path dir;

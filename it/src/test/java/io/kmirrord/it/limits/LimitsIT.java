@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Changes the limits of a mirror and of its daemon while a topic is copied. */
-@Tag("scale")
+@Tag("speed")
 class LimitsIT {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 4;

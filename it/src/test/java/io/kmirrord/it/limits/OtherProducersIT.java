@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * producers, and with one that does not. Prints the medians over all rounds; fails only if records are missing or differ.
  * {@code -Dlimits.rounds=}, {@code -Dlimits.seconds=} of each phase, {@code -Dlimits.records=} of 1,000 bytes that each round copies.
  */
-@Tag("scale")
+@Tag("speed")
 class OtherProducersIT {
     private static final int ROUNDS = Integer.getInteger("limits.rounds", 3);
     private static final int RECORDS = Integer.getInteger("limits.records", 1_000_000);

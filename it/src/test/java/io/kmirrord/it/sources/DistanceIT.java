@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Copies from a source that is 100 ms of round trip away, where reads do not wait for each other. {@code bench/run} measures how fast that
  * is.
  */
-@Tag("scale")
+@Tag("speed")
 class DistanceIT {
     private static final int RECORDS = 300_000;
     private static final Duration ONE_WAY = Duration.ofMillis(50);

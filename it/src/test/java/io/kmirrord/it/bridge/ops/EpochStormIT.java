@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Thousands of leader epochs rise at once, while brokers heartbeat to the same controller and others produce. */
-@Tag("bridge")
+@Tag("scale")
 final class EpochStormIT {
     private static final int CONTROLLER = 101;
     private static final int BROKER = 1;
