@@ -9,7 +9,7 @@ import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.StateTopic;

@@ -9,7 +9,7 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.ProgressHistory;
 import java.time.Instant;
@@ -43,7 +43,7 @@ public record MirrorReport(
         @Nullable Long lagMs,
         @Nullable String sourceAwaySince,
         List<TopicReport> topics,
-        List<RecordValue.Skipped> notSynced,
+        List<Skipped> notSynced,
         Map<String, Integer> notSyncedCounts) {
     /**
      * Puts together what is known.
@@ -118,7 +118,7 @@ public record MirrorReport(
                         .toList());
     }
 
-    private MirrorReport with(List<TopicReport> some, List<RecordValue.Skipped> skipped) {
+    private MirrorReport with(List<TopicReport> some, List<Skipped> skipped) {
         return new MirrorReport(
                 mirror,
                 revision,

@@ -7,7 +7,7 @@ import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.plan.Texts;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +40,7 @@ public record PlanReport(
         Map<String, Long> openTransactions,
         long transactionsUnknown,
         Map<String, List<String>> blocked,
-        List<RecordValue.Skipped> groups)
+        List<Skipped> groups)
         implements Report {
     private static final int GROUPS_SHOWN = 10;
 

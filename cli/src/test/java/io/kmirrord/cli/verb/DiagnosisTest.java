@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
 import java.util.List;
@@ -40,7 +41,7 @@ final class DiagnosisTest {
                 new PartitionProgress(id, "orders", 0, 0, 10, 10, 10, 95_000, FakeCluster.NOW_MS - 95_000, 0, "", 0));
     }
 
-    private void skip(String subject, int count, RecordValue.Skipped skipped) {
+    private void skip(String subject, int count, Skipped skipped) {
         cluster.state.seed(new StateRecord(
                 new RecordKey.SyncReport("west", subject, 1),
                 new RecordValue.SyncReport(List.of(skipped), Map.of(skipped.reason(), count), 1_000)));
@@ -62,9 +63,9 @@ final class DiagnosisTest {
     void describeReportsASourceOutageInOneLine() {
         sourceGoesDown();
         for (String subject : List.of("groups", "configs")) {
-            skip(subject, 1, new RecordValue.Skipped(subject, "all", "ROUND_FAILED", "timed out"));
+            skip(subject, 1, new Skipped(subject, "all", "ROUND_FAILED", "timed out"));
         }
-        skip("acls", 1, new RecordValue.Skipped("acl", "x", "DENY_EVERYONE", "is never synced"));
+        skip("acls", 1, new Skipped("acl", "x", "DENY_EVERYONE", "is never synced"));
 
         assertThat(out("describe west").lines().findFirst().orElseThrow())
                 .contains("no response from the source since 2026-12-01T11:58:25Z")
@@ -119,7 +120,7 @@ final class DiagnosisTest {
     @Test
     void explainAdmitsThatTheListOfSkippedGroupsIsASample() {
         billingHasOffsets();
-        skip("groups", 30, new RecordValue.Skipped("group", "other", "GROUP_ACTIVE", "has members"));
+        skip("groups", 30, new Skipped("group", "other", "GROUP_ACTIVE", "has members"));
 
         assertThat(out("explain billing")).contains("may include it").doesNotContain(SYNCED);
     }

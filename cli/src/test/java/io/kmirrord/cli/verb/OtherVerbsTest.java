@@ -19,6 +19,7 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.Acl;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.PartitionProgress;
@@ -54,7 +55,7 @@ final class OtherVerbsTest {
                 new StateRecord(
                         new RecordKey.SyncReport("west", "groups", 1),
                         new RecordValue.SyncReport(
-                                List.of(new RecordValue.Skipped(
+                                List.of(new Skipped(
                                         "group", "billing", "GROUP_ACTIVE", "has members at the destination")),
                                 Map.of("GROUP_ACTIVE", 3, "NOT_MIRRORING", 12),
                                 1_000)),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync;
 
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.kafka.Problems;
 import org.apache.kafka.common.errors.AuthorizationException;

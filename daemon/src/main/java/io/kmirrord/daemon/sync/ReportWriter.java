@@ -6,7 +6,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.kmirrord.daemon.sync;
 
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,6 @@ package io.kmirrord.statemachine.view;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SalvageReason;
-import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import java.util.List;
 import java.util.Map;
@@ -439,22 +438,6 @@ public sealed interface RecordValue {
         public SyncReport {
             skipped = List.copyOf(skipped);
             counts = Map.copyOf(counts);
-        }
-    }
-
-    /**
-     * A thing that is not synced.
-     *
-     * @param kind such as {@code group}
-     * @param name of it
-     * @param reason one word
-     * @param text for operators: what is wrong, what to do
-     */
-    record Skipped(String kind, String name, String reason, String text) {
-        /** Names and reasons may be another cluster's: as they are read back, so that a report is the same then. */
-        public Skipped {
-            name = Printable.line(name);
-            text = Printable.line(text);
         }
     }
 

@@ -27,6 +27,7 @@ import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Shrink;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -201,7 +202,7 @@ final class StateCodecTest {
                 new StateRecord(
                         new RecordKey.SyncReport("west", "groups", 4),
                         new RecordValue.SyncReport(
-                                List.of(new RecordValue.Skipped("group", "g", "GROUP_ACTIVE", "it has members")),
+                                List.of(new Skipped("group", "g", "GROUP_ACTIVE", "it has members")),
                                 Map.of("GROUP_ACTIVE", 1),
                                 2_700)),
                 new StateRecord(

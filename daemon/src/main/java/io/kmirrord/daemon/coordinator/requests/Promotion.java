@@ -16,7 +16,7 @@ import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,7 +5,7 @@ import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

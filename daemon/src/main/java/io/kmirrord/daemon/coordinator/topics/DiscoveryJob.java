@@ -15,7 +15,7 @@ import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.Refusal;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kmirrord.daemon.sync.acls;
 
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import org.apache.kafka.common.acl.AclBinding;
 
 /** Reports about ACLs that are not synced. They stay the same as long as nothing changes, so that each is written once. Pure. */

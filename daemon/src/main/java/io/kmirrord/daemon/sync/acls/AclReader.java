@@ -7,7 +7,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.AclScope;
 import java.util.ArrayList;
 import java.util.List;

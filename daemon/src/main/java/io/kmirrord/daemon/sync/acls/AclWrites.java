@@ -4,7 +4,7 @@ package io.kmirrord.daemon.sync.acls;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.sync.MirrorState;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.sync.configs;
 
 import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.List;
 import java.util.Map;
 

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.sync.configs;
 
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
 import io.kmirrord.statemachine.view.Shrink;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

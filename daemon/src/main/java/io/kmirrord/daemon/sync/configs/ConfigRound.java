@@ -4,7 +4,7 @@ package io.kmirrord.daemon.sync.configs;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.kmirrord.daemon.sync.configs.ConfigValues;
 import io.kmirrord.daemon.sync.configs.InheritedConfig;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Subject;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;

@@ -6,7 +6,7 @@ import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.GroupOffset.Reason;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

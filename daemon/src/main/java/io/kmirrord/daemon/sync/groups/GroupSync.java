@@ -9,7 +9,7 @@ import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.statemachine.settings.GroupSettings;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
@@ -51,7 +52,7 @@ final class LostBeginningsTest {
         site.close();
     }
 
-    private List<RecordValue.Skipped> reported() {
+    private List<Skipped> reported() {
         return site.topic.ask(view -> view.syncReports("m").entrySet().stream()
                 .filter(report -> report.getKey().subject().equals(LostBeginnings.SUBJECT))
                 .flatMap(report -> report.getValue().skipped().stream())
@@ -90,10 +91,7 @@ final class LostBeginningsTest {
         site.groups.log(other, 50, 100);
         assertThat(Poll.until(
                         Duration.ofSeconds(10),
-                        () -> reported().stream()
-                                .map(RecordValue.Skipped::name)
-                                .toList()
-                                .equals(List.of("a-2"))))
+                        () -> reported().stream().map(Skipped::name).toList().equals(List.of("a-2"))))
                 .as("%s", reported())
                 .isTrue();
     }

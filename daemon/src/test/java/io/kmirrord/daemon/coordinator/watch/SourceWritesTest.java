@@ -9,7 +9,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.Hop;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.process.Poll;
@@ -57,7 +57,7 @@ final class SourceWritesTest {
         site.close();
     }
 
-    private List<RecordValue.Skipped> reported() {
+    private List<Skipped> reported() {
         return site.topic.ask(view -> view.syncReports("m").entrySet().stream()
                 .filter(report -> report.getKey().subject().equals(SourceWrites.SUBJECT))
                 .flatMap(report -> report.getValue().skipped().stream())

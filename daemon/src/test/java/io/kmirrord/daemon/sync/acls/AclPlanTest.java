@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.statemachine.settings.AclRule;
 import io.kmirrord.statemachine.settings.AclSettings;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.AclScope;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.Acl;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.sync.acls;
 import static io.kmirrord.daemon.fake.FakeAcls.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;

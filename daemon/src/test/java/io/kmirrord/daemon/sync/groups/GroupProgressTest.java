@@ -10,7 +10,7 @@ import io.kmirrord.daemon.fake.FakeCommits;
 import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RecordValue.Skipped;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
 import java.util.Map;
