@@ -69,7 +69,7 @@ final class InheritedSources {
         }
         if (!Files.exists(topicMemory)) {
             store(List.of());
-        } else if (sources.unlistedSet() || hasProfiles()) {
+        } else if (sources.unlistedSet() || profiles() == Profiles.PRESENT) {
             storeOrWarn(List.of());
         }
     }
@@ -88,7 +88,11 @@ final class InheritedSources {
             return sources.unlistedAllowed() ? AllowedAddresses.ALL : AllowedAddresses.NONE;
         }
         if (!Files.exists(file)) {
-            List<String> entries = hasProfiles() ? List.of() : inherited(mirrors.get(), bridge);
+            Profiles profiles = profiles();
+            if (profiles == Profiles.UNKNOWN) {
+                return AllowedAddresses.NONE;
+            }
+            List<String> entries = profiles == Profiles.PRESENT ? List.of() : inherited(mirrors.get(), bridge);
             storeOrWarn(entries);
             return new AllowedAddresses(entries);
         }
@@ -132,15 +136,25 @@ final class InheritedSources {
         return fence.phase() == Phase.MIRRORING || fence.exceptions().containsValue(Phase.MIRRORING);
     }
 
-    private boolean hasProfiles() {
+    private enum Profiles {
+        ABSENT,
+        PRESENT,
+        /** Nothing is inherited and nothing is stored, so that a restart with corrected permissions decides. */
+        UNKNOWN
+    }
+
+    private Profiles profiles() {
         if (Files.notExists(sources.dir())) {
-            return false;
+            return Profiles.ABSENT;
         }
         try (Stream<Path> files = Files.list(sources.dir())) {
-            return files.anyMatch(each -> each.toString().endsWith(".properties"));
+            return files.anyMatch(each -> each.toString().endsWith(".properties")) ? Profiles.PRESENT : Profiles.ABSENT;
         } catch (IOException e) {
-            LOG.warn("Cannot list {}; assuming that it contains source profiles: {}", sources.dir(), e.toString());
-            return true;
+            LOG.warn(
+                    "Cannot list sources.dir {}, so no source address is inherited: {}. Make it a readable directory, then restart the daemon",
+                    sources.dir(),
+                    e.toString());
+            return Profiles.UNKNOWN;
         }
     }
 

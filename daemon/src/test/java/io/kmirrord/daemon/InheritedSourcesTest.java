@@ -116,6 +116,15 @@ final class InheritedSourcesTest {
     }
 
     @Test
+    void anUnreadableProfileFolderPostponesTheDecision() throws IOException {
+        openStateTopic();
+        Path notAFolder = Files.createFile(host.resolve("sources"));
+        assertThat(start()).isEmpty();
+        Files.delete(notAFolder);
+        assertThat(start()).hasSize(1);
+    }
+
+    @Test
     void theSampleThatThePackageInstallsIsNoProfile() throws IOException {
         openStateTopic();
         Files.createFile(Files.createDirectories(host.resolve("sources")).resolve("example.properties.sample"));
