@@ -53,7 +53,7 @@ final class DebIT {
     void theControlFilesSayWhatTheyAre() throws IOException, InterruptedException {
         assertThat(info("kmirrord"))
                 .contains("Package: kmirrord\n", "Architecture: all\n", "java17-runtime-headless")
-                .containsPattern("Version: 0\\.1\\.0");
+                .containsPattern("Version: \\d+\\.\\d+\\.\\d+\n");
         assertThat(info("kmirrord-bridge"))
                 .contains("Package: kmirrord-bridge\n")
                 .doesNotContain("java17");
