@@ -47,7 +47,7 @@ final class Mm2FormatsTest {
         FakeCluster cluster = new FakeCluster();
         FakeCluster.Run run = cluster.run("migrate-mm2", FILES.resolve(name).toString());
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        Golden.check("mm2-" + name + ".txt", run.out() + run.err());
+        Golden.check("mm2-" + name + ".converted", run.out() + run.err());
         assertThat(run.out() + run.err()).doesNotContain("hunter2");
         Path file = Files.writeString(dir.resolve("mirrors.yaml"), run.out());
         FakeCluster.Run applied = cluster.run("apply", "-f", file.toString());
