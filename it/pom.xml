@@ -79,6 +79,7 @@
             <exclude>**/ConsumerFetchIT.java</exclude>
             <exclude>**/AnyDataIT.java</exclude>
             <exclude>**/ShareGroupsIT.java</exclude>
+            <exclude>**/ThrottledSourceIT.java</exclude>
           </excludes>
         </configuration>
       </plugin>

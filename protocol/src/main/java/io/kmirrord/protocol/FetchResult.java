@@ -15,6 +15,12 @@ public interface FetchResult extends AutoCloseable {
      */
     List<FetchedPartition> partitions();
 
+    /**
+     * Returns whether the broker withheld its response because the client exceeds a quota. Such a response has no partitions and
+     * proves nothing: the partitions may have new records.
+     */
+    boolean throttled();
+
     /** Size of the response on the wire, bytes. */
     int sizeInBytes();
 

@@ -2,6 +2,7 @@
 package io.kmirrord.protocol;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -20,6 +21,8 @@ import org.apache.kafka.common.TopicIdPartition;
  * stays usable: the positions are kept, the next fetch connects again (after a back-off) and names all of them.
  */
 public interface FetchSession extends AutoCloseable {
+    /** A batch that is larger than the quota's whole window is withheld forever, so {@link #fetchUnthrottled} must give up. */
+    int THROTTLED_ATTEMPTS = 10;
 
     /**
      * Sends the next fetch, once {@link FetchOptions#maxBytes} could be reserved from the budget, a connection stands
@@ -36,6 +39,36 @@ public interface FetchSession extends AutoCloseable {
      * @throws IllegalStateException when the last fetch has not completed yet
      */
     CompletableFuture<FetchResult> fetch(Collection<FetchPosition> changed, Collection<TopicIdPartition> removed);
+
+    /**
+     * As {@link #fetch}, for callers that take a missing partition for one without records: repeats the fetch while the response is
+     * {@linkplain FetchResult#throttled() throttled}, each time after the broker's throttle time.
+     *
+     * @return also completes exceptionally (RETRY) after {@link #THROTTLED_ATTEMPTS} throttled responses
+     */
+    default CompletableFuture<FetchResult> fetchUnthrottled(
+            Collection<FetchPosition> changed, Collection<TopicIdPartition> removed) {
+        return fetchUnthrottled(List.copyOf(changed), removed, 1);
+    }
+
+    private CompletableFuture<FetchResult> fetchUnthrottled(
+            List<FetchPosition> changed, Collection<TopicIdPartition> removed, int attempt) {
+        return fetch(changed, removed).thenCompose(result -> {
+            if (!result.throttled()) {
+                return CompletableFuture.completedFuture(result);
+            }
+            result.close();
+            if (attempt == THROTTLED_ATTEMPTS) {
+                throw new WireException(
+                        ErrorCategory.RETRY,
+                        "the broker withheld " + attempt
+                                + " fetch responses in a row because the client exceeds a quota;"
+                                + " raise its consumer_byte_rate or request_percentage",
+                        null);
+            }
+            return fetchUnthrottled(changed, List.of(), attempt + 1);
+        });
+    }
 
     /**
      * Ends the session at the broker (best effort) and closes the connection. A fetch in flight completes

@@ -48,7 +48,7 @@ record BrokerCheck(WireClient client, Findings findings) {
 
     private void fetch(int broker, List<FetchPosition> positions) {
         try (FetchSession session = client.openSession(broker, NOTHING);
-                FetchResult result = session.fetch(positions, List.of())
+                FetchResult result = session.fetchUnthrottled(positions, List.of())
                         .orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS)
                         .join()) {
             for (FetchedPartition fetched : result.partitions()) {

@@ -127,7 +127,7 @@ final class MirrorSource {
                 -1,
                 ONE_BATCH.maxBytes());
         FetchSession session = client.openSession(atSource.leaderId(), ONE_BATCH);
-        return session.fetch(List.of(position), List.of())
+        return session.fetchUnthrottled(List.of(position), List.of())
                 .thenApply(result -> first(result, offset))
                 .whenComplete((batch, problem) -> session.close());
     }

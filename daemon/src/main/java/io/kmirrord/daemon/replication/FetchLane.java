@@ -188,7 +188,8 @@ final class FetchLane implements AutoCloseable {
                 cold.add(target);
             }
         }
-        if (System.nanoTime() - unchangedNanos >= 0) {
+        // A throttled response confirms no end offset. Without confirmations, SourceEnds requests the end offsets.
+        if (!result.throttled() && System.nanoTime() - unchangedNanos >= 0) {
             share.run(this::reportUnchanged);
             unchangedNanos = System.nanoTime() + unchangedEvery().toNanos();
         }

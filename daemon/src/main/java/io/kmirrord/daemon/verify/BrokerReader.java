@@ -50,7 +50,7 @@ final class BrokerReader implements AutoCloseable {
             logStart = -1;
             highWatermark = -1;
         }
-        return session.fetch(
+        return session.fetchUnthrottled(
                         List.of(new FetchPosition(partition, offset, -1, -1, maxBytes)),
                         before == null ? List.of() : List.of(before))
                 .thenApply(result -> part(result, partition));

@@ -81,7 +81,7 @@ final class FakeSession implements FetchSession {
             positions.values().forEach(position -> answer(position, answers));
             if (!answers.isEmpty()) {
                 waiting = null;
-                open.complete(new Result(List.copyOf(answers), source.roundTripNanos));
+                open.complete(new Result(List.copyOf(answers), source.roundTripNanos, false));
             }
         }
     }
@@ -102,7 +102,18 @@ final class FakeSession implements FetchSession {
                 }
             });
             waiting = null;
-            open.complete(new Result(List.copyOf(answers), source.roundTripNanos));
+            open.complete(new Result(List.copyOf(answers), source.roundTripNanos, false));
+        }
+    }
+
+    /** Answers the open request as a broker does when the client exceeds its quota. */
+    void throttle() {
+        synchronized (source) {
+            CompletableFuture<FetchResult> open = waiting;
+            waiting = null;
+            if (open != null) {
+                open.complete(new Result(List.of(), source.roundTripNanos, true));
+            }
         }
     }
 
@@ -150,7 +161,7 @@ final class FakeSession implements FetchSession {
         }
     }
 
-    private record Result(List<FetchedPartition> partitions, long nanos) implements FetchResult {
+    private record Result(List<FetchedPartition> partitions, long nanos, boolean throttled) implements FetchResult {
         @Override
         public int sizeInBytes() {
             return partitions.stream()

@@ -104,6 +104,11 @@ public final class FakeSource implements WireClient {
         sessions.forEach(FakeSession::expire);
     }
 
+    /** The open fetches get an empty response, as from a broker whose quota is exceeded. */
+    public synchronized void throttle() {
+        sessions.forEach(FakeSession::throttle);
+    }
+
     /** Fetches are not answered any more, as on a line that is busy; everything else is. */
     public synchronized void stall() {
         stalled = true;

@@ -38,6 +38,21 @@ final class SourceEndsTest extends CopyFixture {
         assertThat(bridge.log(P0).end()).isEqualTo(10);
     }
 
+    @Test
+    void throttledResponsesDoNotConfirmAnOldEndOfTheSource() {
+        fill(P0, 0, 2, 3);
+        view(ID, 5);
+        led(P0, 15);
+        await(() -> bridge.log(P0).end() == 10);
+        source.stall();
+        fill(P0, 10, 2, 3);
+        await(() -> {
+            source.throttle();
+            return sourceEnd(P0) == 20;
+        });
+        assertThat(bridge.log(P0).end()).isEqualTo(10);
+    }
+
     /** Nothing of it has to be compared at the source before it copies again. */
     @Test
     void anEmptyCopyThatBeginsAgainRemembersWhatTheSourceHad() {

@@ -19,6 +19,7 @@ final class NettyFetchResult implements FetchResult {
     private final ByteBudget.Reservation reservation;
     private final int sizeInBytes;
     private final FetchTiming timing;
+    private final boolean overQuota;
     private final AtomicInteger open = new AtomicInteger();
     private volatile List<NettyFetchedPartition> partitions = List.of();
 
@@ -27,6 +28,7 @@ final class NettyFetchResult implements FetchResult {
         this.reservation = reservation;
         this.sizeInBytes = raw.sizeInBytes();
         this.timing = raw.timing();
+        this.overQuota = raw.message().throttleTimeMs() > 0;
     }
 
     /** Called once, before anybody else sees the result. */
@@ -49,6 +51,11 @@ final class NettyFetchResult implements FetchResult {
     @Override
     public List<FetchedPartition> partitions() {
         return List.copyOf(partitions);
+    }
+
+    @Override
+    public boolean throttled() {
+        return overQuota && partitions.isEmpty();
     }
 
     @Override

@@ -387,6 +387,27 @@ final class NettyWireClientTest {
     }
 
     @Test
+    void aResponseThatAQuotaWithheldIsRepeatedAndOneWithRecordsIsNot() throws Exception {
+        FetchResponseData withheld = new FetchResponseData().setThrottleTimeMs(1);
+        fetchAnswers(withheld, withheld, fetched(4, data(0, records(10))).setThrottleTimeMs(1));
+        try (FetchSession session = session();
+                FetchResult result = get(session.fetchUnthrottled(at(A0, 5), List.of()))) {
+            assertThat(result.partitions()).hasSize(1);
+            assertThat(broker.received(ApiMessageType.FETCH)).hasSize(3);
+        }
+    }
+
+    @Test
+    void aQuotaThatWithholdsEveryResponseIsNamed() throws Exception {
+        fetchAnswers(new FetchResponseData().setThrottleTimeMs(1));
+        try (FetchSession session = session()) {
+            assertThatThrownBy(() -> get(session.fetchUnthrottled(at(A0, 5), List.of())))
+                    .hasMessageContaining("consumer_byte_rate");
+            assertThat(broker.received(ApiMessageType.FETCH)).hasSize(FetchSession.THROTTLED_ATTEMPTS);
+        }
+    }
+
+    @Test
     void aPartitionThatWasNotAskedForFailsTheFetch() throws Exception {
         fetchAnswers(fetched(4, data(9, records(10))));
         try (FetchSession session = session()) {
