@@ -81,8 +81,8 @@
     <test.jvm.args/>
     <!-- The JUnit tag expression of the first tier: unit tests have no tag. .ci/shards lists the other tiers. -->
     <test.groups>none() | invariant</test.groups>
-    <!-- Integration tests wait as much as they compute, so two cores run three classes, each in its own JVM. -->
-    <it.forks>3</it.forks>
+    <!-- Two classes at a time, each in its own JVM. A third starves the brokers on two cores and finishes no sooner. -->
+    <it.forks>2</it.forks>
     <testkit.class.archives>true</testkit.class.archives>
     <!-- Failsafe itself ignores -DskipTests. -->
     <skipTests>false</skipTests>
@@ -503,11 +503,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- Every tier. Two classes at a time, because the shards scale and speed measure. -->
+      <!-- Every tier. -->
       <id>long</id>
       <properties>
         <test.groups>none() | any()</test.groups>
-        <it.forks>2</it.forks>
       </properties>
     </profile>
     <profile>

@@ -9,6 +9,10 @@
   </parent>
   <artifactId>kmirrord-daemon</artifactId>
   <name>kmirrord :: daemon</name>
+  <properties>
+    <!-- Many of these tests wait for timers, and the integration tests cannot start before they end. -->
+    <forkCount>2</forkCount>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.kmirrord</groupId>

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs docker/demo without Docker: each cluster is one broker process, with the demo's topic and daemon settings. */
-@Tag("push")
+@Tag("packages")
 final class ComposeDemoIT {
     private static final Pattern TOPIC = Pattern.compile("--topic (\\S+) --partitions (\\d+)");
     private static final Duration WAIT = Duration.ofMinutes(6);

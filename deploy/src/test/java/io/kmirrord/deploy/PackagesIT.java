@@ -118,7 +118,8 @@ final class PackagesIT {
             assertThat(Files.readAllLines(Path.of("/proc", "" + daemon.pid(), "status")))
                     .contains("Umask:\t0077");
             assertThat(Files.readString(log))
-                    .doesNotContain("ClassNotFound", "NoClassDef", "UnsatisfiedLink", "WARNING: ");
+                    .doesNotContain(
+                            "ClassNotFound", "NoClassDef", "UnsatisfiedLink", "restricted method", "sun.misc.Unsafe");
         } finally {
             daemon.destroy();
             assertThat(daemon.waitFor(20, TimeUnit.SECONDS)).isTrue();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The topic is deleted, replaced, rolled back: whoever acts on it stops (hazards.md#state-topic-rollback,
  * hazards.md#lost-state-topic).
  */
-@Tag("push")
+@Tag("state")
 final class LossIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

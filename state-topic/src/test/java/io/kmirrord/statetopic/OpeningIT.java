@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which topics are created, accepted and refused. */
-@Tag("push")
+@Tag("state")
 final class OpeningIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

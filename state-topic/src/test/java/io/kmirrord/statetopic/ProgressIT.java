@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Figures of partitions, written by daemons and read by tools. */
-@Tag("push")
+@Tag("state")
 final class ProgressIT {
     @RegisterExtension
     static final SharedCluster SHARED = new SharedCluster();

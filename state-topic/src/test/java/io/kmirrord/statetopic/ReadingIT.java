@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The view: whole after a read to the end, whatever happens to the topic. */
-@Tag("push")
+@Tag("state")
 final class ReadingIT {
     private static final int BARRIERS = 25;
     private static final int NODES = 50;

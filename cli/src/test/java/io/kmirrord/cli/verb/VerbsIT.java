@@ -49,7 +49,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs against real brokers, without daemons; in one test a listener plays them. */
-@Tag("push")
+@Tag("state")
 final class VerbsIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

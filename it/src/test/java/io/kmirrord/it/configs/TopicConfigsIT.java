@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The table of the guide, between an older source and a destination of one broker: what becomes of a topic's configs. */
-@Tag("push")
+@Tag("sync")
 class TopicConfigsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String HOUR = "3600000";

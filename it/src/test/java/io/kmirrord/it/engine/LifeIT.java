@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A mirror from its start to its stop, and what becomes of it when the state topic is damaged under running daemons. */
-@Tag("push")
+@Tag("state")
 class LifeIT {
     private static final Duration SOON = Operator.SOON;
     private static final String MIRROR = MirrorFixture.MIRROR;

@@ -156,7 +156,6 @@ class GroupOffsetsIT {
     }
 
     @Test
-    @Tag("invariant")
     void aCopyThatStandsStillHoldsItsGroupsAtItsEnd() {
         heldAtTheEndOfTheCopy(fixture, there);
     }

@@ -56,6 +56,7 @@ final class UpgradeIT {
     }
 
     @Test
+    @Tag("push")
     void aMirrorThatNamesItsSourceByAddressKeepsRunningAndNoForgedAddressIsAccepted() throws Exception {
         try (UpgradedSite site =
                         new UpgradedSite(CLUSTERS, "from-888f127", Release.released(BEFORE_PROFILES), Map.of());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests which topics an allowed peer can use: no ordinary ones, and none that the broker's owner excludes. */
-@Tag("bridge")
+@Tag("storage")
 final class AllowedTopicsIT {
     private static final int NODE = 1;
     private static final int STOP_EPOCH = 1 << 20;

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Operations of the active controller from brokers that are not it, and from whoever is no broker. */
-@Tag("bridge")
+@Tag("storage")
 final class ControllerChannelIT {
     private static final int BLOCK = 1 << 20;
     private static final MirrorRef REF = new MirrorRef("dr", 1);

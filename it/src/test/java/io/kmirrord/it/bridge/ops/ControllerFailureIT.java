@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The active controller dies, and the next one hangs, in the middle of 1,000 operations. */
-@Tag("bridge")
+@Tag("storage")
 final class ControllerFailureIT {
     private static final int TOPICS = 250;
     private static final int OPERATIONS = 4 * TOPICS;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests what the active controller writes and refuses: dedicated controllers and two brokers. */
-@Tag("bridge")
+@Tag("storage")
 final class ControllerIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

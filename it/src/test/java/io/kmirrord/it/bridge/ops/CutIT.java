@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Cuts, restarts and their barriers on three brokers, with replicas paused, dead and moving. */
-@Tag("push")
+@Tag("storage")
 final class CutIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

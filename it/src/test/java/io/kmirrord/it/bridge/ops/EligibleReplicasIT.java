@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Cuts while a replica is eligible as leader (KIP-966) without being in sync. */
-@Tag("bridge")
+@Tag("storage")
 final class EligibleReplicasIT {
     private static final int LOCAL = 1 << 20;
 

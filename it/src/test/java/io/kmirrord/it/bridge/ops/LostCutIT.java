@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cut that dies with its leader before anybody fetched what followed. */
-@Tag("bridge")
+@Tag("storage")
 final class LostCutIT {
     private static final int LOCAL = 1 << 20;
     private static final String PATIENCE_MS = "300000";

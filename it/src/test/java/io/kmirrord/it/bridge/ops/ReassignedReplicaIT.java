@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica that is taken off the assignment while it is down, and put back: its log is the one from before the cut. */
-@Tag("bridge")
+@Tag("storage")
 final class ReassignedReplicaIT {
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
