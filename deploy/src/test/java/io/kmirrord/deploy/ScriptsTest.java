@@ -52,7 +52,7 @@ final class ScriptsTest {
     void everyScriptIsExecutableAndStopsAtTheFirstFailure() throws IOException {
         for (String script : scripts()) {
             assertThat(Path.of(script)).isExecutable();
-            assertThat(Files.readString(Path.of(script))).containsPattern("(?m)^set -eu?$");
+            assertThat(Files.readString(Path.of(script))).containsPattern("(?m)^set -e(u|uo pipefail)?$");
         }
     }
 }
