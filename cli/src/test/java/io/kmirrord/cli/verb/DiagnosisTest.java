@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What describe, explain and history tell an operator, and what they must not claim. */
+/** Diagnoses of describe, explain and history, including the claims that they must not make. */
 final class DiagnosisTest {
     private static final String PLAN = "run `mirrorctl plan failover west`";
     private static final String SYNCED = "the mirror syncs this group";

@@ -14,7 +14,7 @@ import org.apache.kafka.common.config.ConfigDef;
 
 /** Classifies the keys of an ordinary {@code client.properties}. Compares names as text and never loads a class. Pure. */
 final class ClientKeys {
-    /** What a profile does with a key. */
+    /** The treatment of a key in a profile. */
     enum Use {
         /** The profile reads it, or reports it as unknown. */
         READ,
