@@ -85,6 +85,8 @@ public final class MonitoringServer implements AutoCloseable {
             } else {
                 exchange.sendResponseHeaders(page.status(), body.length);
                 exchange.getResponseBody().write(body);
+                // Java 25 buffers the response, and drops it when it disconnects a client whose request body was not read.
+                exchange.getResponseBody().flush();
             }
         }
     }
