@@ -27,8 +27,9 @@ record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
         if (topic.partitions() != StatePartitions.COUNT) {
             return refuse("topic " + topic.name() + " has " + Plural.of(topic.partitions(), "partition")
                     + "; accepted: exactly " + StatePartitions.COUNT
-                    + ". It was created or altered outside kmirrord: set another state.topic, or delete the topic if"
-                    + " it is unused");
+                    + ". It was created or altered outside kmirrord. If a broker created it automatically after the state"
+                    + " topic was deleted, stop the daemons, delete it, and run 'mirrorctl state import'. If another"
+                    + " application uses it, set another state.topic");
         }
         String policy = topic.config(TopicSettings.CLEANUP_POLICY);
         if (!policy.equals("compact")) {
