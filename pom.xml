@@ -435,7 +435,7 @@
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[17,)</version>
-                  <message>Build with JDK 17 or later (17 and 25 are tested): set JAVA_HOME.</message>
+                  <message>Build with JDK 17 or later: set JAVA_HOME.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>

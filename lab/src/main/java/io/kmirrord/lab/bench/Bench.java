@@ -165,8 +165,9 @@ final class Bench {
 
     private void read(Network network) {
         var mirror = mirror(network);
-        testbed.delay(network);
         for (var round = 1; round <= (extent.quick() ? 1 : extent.rounds()); round++) {
+            // Each measurement removes the delay when it ends.
+            testbed.delay(network);
             var what = "latency, " + network.text() + ", round " + round;
             var topic = new Topic("read-" + network.roundTripMs() + "-" + round, LATENCY_PARTITIONS, 1, 0);
             source.create(topic.name(), topic.partitions(), Testbed.LEADER);
