@@ -85,7 +85,7 @@ public final class MonitoringServer implements AutoCloseable {
             } else {
                 exchange.sendResponseHeaders(page.status(), body.length);
                 exchange.getResponseBody().write(body);
-                // Java 25 buffers the response, and drops it when it disconnects a client whose request body was not read.
+                // Java 25 drops a buffered response when it disconnects a client whose body was not read.
                 exchange.getResponseBody().flush();
             }
         }
