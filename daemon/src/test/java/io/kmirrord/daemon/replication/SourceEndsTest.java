@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The end of the source's log is known whatever the fetches do: a failover is decided by it. */
@@ -44,6 +45,12 @@ final class SourceEndsTest extends CopyFixture {
         view(ID, 5);
         led(P0, 15);
         await(() -> bridge.log(P0).end() == 10);
+        // After some empty responses the partition is in the session for idle partitions, which knows the old end.
+        AtomicInteger responses = new AtomicInteger();
+        await(() -> {
+            source.expire();
+            return responses.incrementAndGet() > 10;
+        });
         source.stall();
         fill(P0, 10, 2, 3);
         await(() -> {
