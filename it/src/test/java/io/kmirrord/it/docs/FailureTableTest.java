@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class FailureTableTest {
     @Test
     void theGuideListsEveryCode() throws IOException {
-        StringBuilder rows = new StringBuilder("| code | tried again by itself | what to do |\n|---|---|---|\n");
+        StringBuilder rows = new StringBuilder("| code | retried automatically | what to do |\n|---|---|---|\n");
         for (FailureCode code : FailureCode.values()) {
             rows.append("| %s | %s | %s |%n".formatted(code, code.retryable() ? "yes" : "no", code.remedy()));
         }
