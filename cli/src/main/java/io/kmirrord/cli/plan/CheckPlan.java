@@ -2,7 +2,7 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ public record CheckPlan(String mirror, Map<String, String> config, List<String> 
      *
      * @param expiresMs until when its daemon may answer, wall clock
      */
-    public RecordValue.CheckRequest request(int node, long expiresMs) {
-        return new RecordValue.CheckRequest(node, config, includes, excludes, expiresMs);
+    public DaemonRequest.CheckRequest request(int node, long expiresMs) {
+        return new DaemonRequest.CheckRequest(node, config, includes, excludes, expiresMs);
     }
 }

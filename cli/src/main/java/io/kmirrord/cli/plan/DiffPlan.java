@@ -3,8 +3,8 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.diff.Subject;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -32,7 +32,7 @@ public record DiffPlan(String mirror, TopicPatterns patterns, List<Subject> subj
         var records = new ArrayList<StateRecord>();
         records.add(new StateRecord(
                 key,
-                new RecordValue.DiffRequest(
+                new DaemonRequest.DiffRequest(
                         patterns.texts(),
                         subjects.stream().map(Subject::toString).toList(),
                         expiresMs)));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
@@ -22,7 +22,7 @@ final class OpenRequests {
      */
     static List<StateRecord> withdrawn(StateView view, String mirror) {
         return view.openRequests(mirror, 0).entrySet().stream()
-                .filter(entry -> entry.getValue() instanceof RecordValue.StartRequest)
+                .filter(entry -> entry.getValue() instanceof DaemonRequest.StartRequest)
                 .map(Map.Entry::getKey)
                 .map(OpenRequests::tombstone)
                 .toList();
@@ -33,16 +33,16 @@ final class OpenRequests {
         var outcomes = view.outcomes(mirror);
         return view.doneRequests(mirror).stream()
                 .filter(key -> view.get(key).stream()
-                        .anyMatch(value -> value instanceof RecordValue.TopicStart
-                                || value instanceof RecordValue.CoordinatorRequest
-                                || value instanceof RecordValue.CheckRequest))
+                        .anyMatch(value -> value instanceof DaemonRequest.TopicStart
+                                || value instanceof DaemonRequest.CoordinatorRequest
+                                || value instanceof DaemonRequest.CheckRequest))
                 .filter(key -> {
                     var outcome = outcomes.get(new RecordKey.RequestOutcome(mirror, key.requestId()));
                     return outcome != null && outcome.atMs() < nowMs - KEPT_MS;
                 })
                 .flatMap(key -> view.get(key).stream()
-                                .anyMatch(value -> value instanceof RecordValue.DiffRequest
-                                        || value instanceof RecordValue.CheckRequest)
+                                .anyMatch(value -> value instanceof DaemonRequest.DiffRequest
+                                        || value instanceof DaemonRequest.CheckRequest)
                         // The request first, or it would be open again.
                         ? Stream.of(
                                 tombstone(key),

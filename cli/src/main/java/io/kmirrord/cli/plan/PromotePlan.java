@@ -3,8 +3,8 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -44,7 +44,7 @@ public record PromotePlan(String mirror, TopicPatterns patterns, long expiresMs)
         var key = new RecordKey.Request(mirror, stamp.operationId());
         var records = new ArrayList<StateRecord>();
         records.add(stamp.operation(mirror, DesiredStateVerb.PROMOTE.toString(), topics));
-        records.add(new StateRecord(key, new RecordValue.PromoteRequest(topics, expiresMs)));
+        records.add(new StateRecord(key, new DaemonRequest.PromoteRequest(topics, expiresMs)));
         records.addAll(OpenRequests.forgotten(view, mirror, stamp.nowMs()));
         return new Decision(topics, records, Optional.of(key));
     }

@@ -3,6 +3,7 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.Salvages;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -34,7 +35,7 @@ public record PrunePlan(String mirror, List<String> ids, long beforeMs, long exp
      */
     public record Decision(
             Map<String, RecordValue.Salvage> chosen,
-            Map<RecordKey.Request, RecordValue.SalvagePruneRequest> requests,
+            Map<RecordKey.Request, DaemonRequest.SalvagePruneRequest> requests,
             List<StateRecord> records) {}
 
     /**
@@ -47,12 +48,12 @@ public record PrunePlan(String mirror, List<String> ids, long beforeMs, long exp
         var byNode = new TreeMap<Integer, List<String>>();
         chosen.forEach((id, salvage) -> byNode.computeIfAbsent(salvage.nodeId(), node -> new ArrayList<>())
                 .add(id));
-        var requests = new LinkedHashMap<RecordKey.Request, RecordValue.SalvagePruneRequest>();
+        var requests = new LinkedHashMap<RecordKey.Request, DaemonRequest.SalvagePruneRequest>();
         byNode.forEach((node, all) -> {
             for (var from = 0; from < all.size(); from += IDS_PER_REQUEST) {
                 requests.put(
                         new RecordKey.Request(mirror, stamp.operationId() + "." + requests.size()),
-                        new RecordValue.SalvagePruneRequest(
+                        new DaemonRequest.SalvagePruneRequest(
                                 node, all.subList(from, Math.min(all.size(), from + IDS_PER_REQUEST)), expiresMs));
             }
         });

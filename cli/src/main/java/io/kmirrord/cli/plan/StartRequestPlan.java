@@ -6,8 +6,8 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -91,7 +91,7 @@ public record StartRequestPlan(
                     + (requested.isEmpty() ? "the topics that match the mirror's patterns" : Texts.some(requested)));
             writes.add(new StateRecord(
                     key,
-                    new RecordValue.StartRequest(
+                    new DaemonRequest.StartRequest(
                             requested,
                             excludes.texts(),
                             generation,

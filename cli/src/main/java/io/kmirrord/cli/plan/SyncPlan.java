@@ -2,8 +2,8 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public record SyncPlan(String mirror, long expiresMs) {
         var key = new RecordKey.Request(facts.mirror(), stamp.operationId());
         var records = new ArrayList<StateRecord>();
         records.add(stamp.operation(mirror, "sync", List.of()));
-        records.add(new StateRecord(key, new RecordValue.SyncRequest(expiresMs)));
+        records.add(new StateRecord(key, new DaemonRequest.SyncRequest(expiresMs)));
         records.addAll(OpenRequests.forgotten(view, mirror, stamp.nowMs()));
         return new Decision(records, key);
     }

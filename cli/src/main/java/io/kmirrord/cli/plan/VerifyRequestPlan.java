@@ -5,8 +5,8 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.VerifySettings;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -42,7 +42,7 @@ public record VerifyRequestPlan(String mirror, TopicPatterns patterns, Optional<
                 .orElse(VerifySettings.NEVER);
         return new StateRecord(
                 new RecordKey.Request(mirror, stamp.operationId()),
-                new RecordValue.VerifyRequest(
+                new DaemonRequest.VerifyRequest(
                         patterns.texts(), bytesPerSecond.orElse(settings.bytesPerSecond()), atMs, atMs + EXPIRES_MS));
     }
 
@@ -54,7 +54,7 @@ public record VerifyRequestPlan(String mirror, TopicPatterns patterns, Optional<
     public static List<StateRecord> withdrawn(StateView view, String mirror, long nowMs) {
         var unused = MirrorSnapshot.definition(view, mirror);
         return view.openRequests(mirror, nowMs).entrySet().stream()
-                .filter(request -> request.getValue() instanceof RecordValue.VerifyRequest)
+                .filter(request -> request.getValue() instanceof DaemonRequest.VerifyRequest)
                 .map(request -> OpenRequests.tombstone(request.getKey()))
                 .toList();
     }

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record Verifications(
         MirrorSnapshot facts,
         Map<PartitionId, RecordValue.Verification> recorded,
-        List<RecordValue.VerifyRequest> requests) {
+        List<DaemonRequest.VerifyRequest> requests) {
     /**
      * Reads them off the view.
      *
@@ -40,8 +41,8 @@ public record Verifications(
                 MirrorSnapshot.of(view, mirror),
                 view.verifications(mirror),
                 view.openRequests(mirror, nowMs).values().stream()
-                        .filter(RecordValue.VerifyRequest.class::isInstance)
-                        .map(RecordValue.VerifyRequest.class::cast)
+                        .filter(DaemonRequest.VerifyRequest.class::isInstance)
+                        .map(DaemonRequest.VerifyRequest.class::cast)
                         .toList());
     }
 
@@ -51,7 +52,7 @@ public record Verifications(
                 .filter(request -> Patterns.ofRecord(request.topics())
                         .filter(patterns -> patterns.isEmpty() || patterns.matches(topic))
                         .isPresent())
-                .mapToLong(RecordValue.VerifyRequest::atMs)
+                .mapToLong(DaemonRequest.VerifyRequest::atMs)
                 .max()
                 .orElse(0);
     }

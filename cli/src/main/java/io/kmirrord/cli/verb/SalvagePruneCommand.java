@@ -11,6 +11,7 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.PruneReport;
 import io.kmirrord.cli.report.PruneReport.Result;
 import io.kmirrord.cli.report.PruneReport.Row;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -130,7 +131,7 @@ final class SalvagePruneCommand extends MirrorVerb {
 
     private PruneReport report(
             PrunePlan.Decision decision,
-            BiFunction<RecordKey.Request, RecordValue.SalvagePruneRequest, Answer> answers) {
+            BiFunction<RecordKey.Request, DaemonRequest.SalvagePruneRequest, Answer> answers) {
         var rows = new ArrayList<Row>();
         decision.requests().forEach((key, request) -> {
             var answer = answers.apply(key, request);

@@ -11,6 +11,7 @@ import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -125,8 +126,8 @@ final class StartCommand extends MirrorVerb {
 
     private long fromMs(long nowMs) {
         return switch (from) {
-            case "earliest" -> RecordValue.StartRequest.EARLIEST;
-            case "latest" -> RecordValue.StartRequest.LATEST;
+            case "earliest" -> DaemonRequest.StartRequest.EARLIEST;
+            case "latest" -> DaemonRequest.StartRequest.LATEST;
             default -> Durations.past(from, nowMs);
         };
     }
@@ -137,8 +138,8 @@ final class StartCommand extends MirrorVerb {
         var details = new TreeMap<String, String>();
         for (var record : decision.plan().records()) {
             if (record.key() instanceof RecordKey.Request request
-                    && record.value() instanceof RecordValue.StartRequest start) {
-                destination.write(List.of(new StateRecord(request, new RecordValue.StartPreview(start, expiresMs))));
+                    && record.value() instanceof DaemonRequest.StartRequest start) {
+                destination.write(List.of(new StateRecord(request, new DaemonRequest.StartPreview(start, expiresMs))));
                 var outcome = new CoordinatorAnswer(this, "preview", message -> List.of(), change.timeout())
                         .await(destination, carried.waiter(destination), request, expiresMs);
                 if (!outcome.done()) {

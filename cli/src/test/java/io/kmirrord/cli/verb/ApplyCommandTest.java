@@ -17,6 +17,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -125,7 +126,7 @@ final class ApplyCommandTest {
         assertThat(cluster.state.view().topics("west").values())
                 .hasSize(2)
                 .allMatch(topic -> topic.state() == Desired.STOPPED);
-        assertThat(values(cluster, RecordValue.Request.class)).isEmpty();
+        assertThat(values(cluster, DaemonRequest.class)).isEmpty();
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -29,7 +30,7 @@ final class CheckCommandTest {
     /** Every daemon answers, the one beside node 2 with these problems. */
     private void answer(Map<String, String> problems) {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request request
-                        && record.value() instanceof RecordValue.CheckRequest check
+                        && record.value() instanceof DaemonRequest.CheckRequest check
                 ? List.of(new StateRecord(
                         new RecordKey.RequestOutcome(request.mirror(), request.requestId()),
                         check.nodeId() == 2 && !problems.isEmpty()
@@ -55,8 +56,8 @@ final class CheckCommandTest {
         Golden.check(
                 "verb-check-west-o-json.txt",
                 cluster.run("check", "west", "-o", "json").out());
-        var asked = values(cluster, RecordValue.CheckRequest.class);
-        assertThat(asked).extracting(RecordValue.CheckRequest::nodeId).containsExactly(1, 2, 1, 2);
+        var asked = values(cluster, DaemonRequest.CheckRequest.class);
+        assertThat(asked).extracting(DaemonRequest.CheckRequest::nodeId).containsExactly(1, 2, 1, 2);
         assertThat(asked.get(0).config()).containsKey("source.bootstrap.servers");
         assertThat(cluster.state.written().stream()
                         .filter(record -> record.value() == null)

@@ -15,6 +15,7 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -186,14 +187,14 @@ final class DesiredStateCommandTest {
         var open = new RecordKey.Request("west", "r-1");
         cluster.state.seed(new StateRecord(
                 open,
-                new RecordValue.StartRequest(
+                new DaemonRequest.StartRequest(
                         List.of("more"),
                         List.of(),
                         FakeCluster.NOW_MS,
                         false,
                         false,
                         0,
-                        RecordValue.StartRequest.EARLIEST,
+                        DaemonRequest.StartRequest.EARLIEST,
                         FakeCluster.NOW_MS + 60_000)));
         obey(cluster, StateName.STOPPED);
         assertThat(cluster.run("stop", "west").exitCode()).isEqualTo(ExitCode.OK);

@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -83,8 +84,8 @@ final class DiffCommandTest {
         var run = cluster.run("diff", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.DIFFERENCES);
         Golden.check("diff.txt", run.out());
-        assertThat(values(cluster, RecordValue.DiffRequest.class))
-                .containsExactly(new RecordValue.DiffRequest(
+        assertThat(values(cluster, DaemonRequest.DiffRequest.class))
+                .containsExactly(new DaemonRequest.DiffRequest(
                         List.of(),
                         List.of("topics", "configs", "groups", "acls", "quotas", "users"),
                         FakeCluster.NOW_MS + 60_000));
@@ -129,8 +130,8 @@ final class DiffCommandTest {
         var run = cluster.run(
                 "diff", "west", "--topics", "orders,u.*", "--only", "users,topics,users", "--timeout", "5s");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, RecordValue.DiffRequest.class))
-                .containsExactly(new RecordValue.DiffRequest(
+        assertThat(values(cluster, DaemonRequest.DiffRequest.class))
+                .containsExactly(new DaemonRequest.DiffRequest(
                         List.of("orders", "u.*"), List.of("topics", "users"), FakeCluster.NOW_MS + 5_000));
     }
 
@@ -167,7 +168,7 @@ final class DiffCommandTest {
         cluster.state.seed(
                 new StateRecord(
                         new RecordKey.Request("west", "old"),
-                        new RecordValue.DiffRequest(List.of(), List.of("topics"), FakeCluster.NOW_MS - 7_200_000)),
+                        new DaemonRequest.DiffRequest(List.of(), List.of("topics"), FakeCluster.NOW_MS - 7_200_000)),
                 new StateRecord(
                         new RecordKey.RequestOutcome("west", "old"),
                         new RecordValue.Outcome(true, "compared", 1, FakeCluster.NOW_MS - 7_200_000, Map.of())));

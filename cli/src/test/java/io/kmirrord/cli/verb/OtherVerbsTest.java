@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.Acl;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -381,7 +382,7 @@ final class OtherVerbsTest {
     void whatIsRequestedLastsByTheClocksOfTheDaemons(String line) {
         cluster.state.seed(Samples.heartbeat(1, -120_000));
         cluster.run(line.split(" "));
-        assertThat(values(cluster, RecordValue.Request.class))
+        assertThat(values(cluster, DaemonRequest.class))
                 .isNotEmpty()
                 .allMatch(request -> request.expiresMs() > FakeCluster.NOW_MS + 120_000);
     }

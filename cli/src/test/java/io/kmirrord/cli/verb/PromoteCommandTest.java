@@ -12,6 +12,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -53,9 +54,9 @@ final class PromoteCommandTest {
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("promote west: all 3 partitions are done");
         assertThat(run.err()).contains("3 partitions have all", "group offsets skipped: group g: has members");
-        assertThat(values(cluster, RecordValue.PromoteRequest.class))
+        assertThat(values(cluster, DaemonRequest.PromoteRequest.class))
                 .containsExactly(
-                        new RecordValue.PromoteRequest(List.of("orders", "users"), FakeCluster.NOW_MS + 60_000));
+                        new DaemonRequest.PromoteRequest(List.of("orders", "users"), FakeCluster.NOW_MS + 60_000));
         assertThat(cluster.state.written()).contains(new StateRecord(new RecordKey.Request("west", "op-1"), null));
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .hasSize(2)
@@ -72,8 +73,8 @@ final class PromoteCommandTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.LAGGING);
         assertThat(run.err()).contains("KM6001", "producer id 7", "mirrorctl failover west");
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
-        assertThat(values(cluster, RecordValue.PromoteRequest.class))
-                .containsExactly(new RecordValue.PromoteRequest(List.of("orders"), FakeCluster.NOW_MS + 5_000));
+        assertThat(values(cluster, DaemonRequest.PromoteRequest.class))
+                .containsExactly(new DaemonRequest.PromoteRequest(List.of("orders"), FakeCluster.NOW_MS + 5_000));
         assertThat(values(cluster, RecordValue.Outcome.class)).singleElement().matches(outcome -> !outcome.done());
     }
 
@@ -100,8 +101,8 @@ final class PromoteCommandTest {
         cluster.typeFor(Duration.ofMinutes(5));
         assertThat(cluster.run("promote", "west").exitCode()).isEqualTo(ExitCode.OK);
         long agreedMs = FakeCluster.NOW_MS + 300_000;
-        assertThat(values(cluster, RecordValue.PromoteRequest.class))
-                .extracting(RecordValue.PromoteRequest::expiresMs)
+        assertThat(values(cluster, DaemonRequest.PromoteRequest.class))
+                .extracting(DaemonRequest.PromoteRequest::expiresMs)
                 .containsExactly(agreedMs + 60_000);
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .as("records of the source that are later than this are reported")

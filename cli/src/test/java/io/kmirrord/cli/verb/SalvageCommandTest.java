@@ -12,6 +12,7 @@ import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -43,7 +44,8 @@ final class SalvageCommandTest {
     /** Daemons that delete what they are asked to, except for some. */
     private void obey(Set<Integer> nodes, Set<String> stuck) {
         cluster.state.react(record -> {
-            if (!(record.value() instanceof RecordValue.SalvagePruneRequest asked) || !nodes.contains(asked.nodeId())) {
+            if (!(record.value() instanceof DaemonRequest.SalvagePruneRequest asked)
+                    || !nodes.contains(asked.nodeId())) {
                 return List.of();
             }
             var key = (RecordKey.Request) record.key();
@@ -115,12 +117,12 @@ final class SalvageCommandTest {
         var run = cluster.run("salvage", "prune", "west", "--older-than", "30d");
         assertThat(run.exitCode()).as(run.err() + run.out()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("2 salvages, DELETED 2");
-        assertThat(values(cluster, RecordValue.SalvagePruneRequest.class))
-                .extracting(RecordValue.SalvagePruneRequest::nodeId, RecordValue.SalvagePruneRequest::salvageIds)
+        assertThat(values(cluster, DaemonRequest.SalvagePruneRequest.class))
+                .extracting(DaemonRequest.SalvagePruneRequest::nodeId, DaemonRequest.SalvagePruneRequest::salvageIds)
                 .containsExactly(tuple(1, List.of("orders-0/17-7-1")), tuple(2, List.of("orders-1/17-7-2")));
         assertThat(cluster.state.view().openPrunes(1, 0)).isEmpty();
         assertThat(cluster.state.view().records())
-                .noneMatch(record -> record.value() instanceof RecordValue.SalvagePruneRequest);
+                .noneMatch(record -> record.value() instanceof DaemonRequest.SalvagePruneRequest);
         assertThat(values(cluster, RecordValue.Operation.class)).singleElement().satisfies(operation -> {
             assertThat(operation.verb()).isEqualTo("salvage prune");
             assertThat(operation.topics()).containsExactly("orders");

@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -41,7 +42,7 @@ final class StartCommandTest {
         cluster.topics.put(topic, Samples.facts(topic, 1));
         cluster.state.react(record -> {
             if (!(record.key() instanceof RecordKey.Request request)
-                    || !(record.value() instanceof RecordValue.StartRequest start)) {
+                    || !(record.value() instanceof DaemonRequest.StartRequest start)) {
                 return List.of();
             }
             var answers = new ArrayList<StateRecord>();
@@ -68,15 +69,15 @@ final class StartCommandTest {
         var run = cluster.run("start", "west", "--topics", "invoices", "--exclude", "tmp.*", "--overwrite-local");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("start west: 1 partition is done").contains("created: invoices");
-        assertThat(values(cluster, RecordValue.StartRequest.class))
-                .containsExactly(new RecordValue.StartRequest(
+        assertThat(values(cluster, DaemonRequest.StartRequest.class))
+                .containsExactly(new DaemonRequest.StartRequest(
                         List.of("invoices"),
                         List.of("tmp.*"),
                         FakeCluster.NOW_MS,
                         true,
                         false,
                         0,
-                        RecordValue.StartRequest.EARLIEST,
+                        DaemonRequest.StartRequest.EARLIEST,
                         FakeCluster.NOW_MS + 60_000));
         assertThat(cluster.state.written()).contains(new StateRecord(new RecordKey.Request("west", "op-1"), null));
     }
@@ -85,8 +86,8 @@ final class StartCommandTest {
     @CsvSource({"earliest, -2", "latest, -1", "2023-11-14T00:00:00+02:00, 1699912800000"})
     void theRequestSaysFromWhichRecordOn(String from, long fromMs) {
         cluster.run("start", "west", "--from", from, "--no-wait");
-        assertThat(values(cluster, RecordValue.StartRequest.class))
-                .extracting(RecordValue.StartRequest::fromMs)
+        assertThat(values(cluster, DaemonRequest.StartRequest.class))
+                .extracting(DaemonRequest.StartRequest::fromMs)
                 .containsExactly(fromMs);
     }
 
@@ -117,7 +118,7 @@ final class StartCommandTest {
         cluster.topics.put("invoices", Samples.facts("invoices", 1, 2));
         cluster.state.react(record -> {
             if (!(record.key() instanceof RecordKey.Request request)
-                    || !(record.value() instanceof RecordValue.StartRequest start)) {
+                    || !(record.value() instanceof DaemonRequest.StartRequest start)) {
                 return List.of();
             }
             var generation = start.generation();
@@ -191,7 +192,7 @@ final class StartCommandTest {
     void aTopicThatIsNotCreatedYetIsListedAsThat() {
         answerWith("invoices", StateName.PREPARING);
         cluster.topics.remove("invoices");
-        cluster.state.react(record -> record.value() instanceof RecordValue.StartRequest start
+        cluster.state.react(record -> record.value() instanceof DaemonRequest.StartRequest start
                         && record.key() instanceof RecordKey.Request request
                 ? List.of(
                         new StateRecord(
@@ -248,7 +249,7 @@ final class StartCommandTest {
         var run = cluster.run("start", "west", "--no-wait");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out()).contains("request: op-1");
-        assertThat(values(cluster, RecordValue.StartRequest.class))
+        assertThat(values(cluster, DaemonRequest.StartRequest.class))
                 .singleElement()
                 .matches(start -> start.includes().isEmpty() && start.expiresMs() == FakeCluster.NOW_MS + 600_000);
     }
@@ -265,7 +266,7 @@ final class StartCommandTest {
                 "users");
         var run = cluster.run("start", "west", "--topics", "users", "--confirm-cut");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(values(cluster, RecordValue.StartRequest.class)).isEmpty();
+        assertThat(values(cluster, DaemonRequest.StartRequest.class)).isEmpty();
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .singleElement()
                 .matches(desired ->
@@ -291,7 +292,7 @@ final class StartCommandTest {
     @Test
     void aDryRunSaysWhatWouldBeAsked() {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request request
-                        && record.value() instanceof RecordValue.StartPreview
+                        && record.value() instanceof DaemonRequest.StartPreview
                 ? List.of(outcome(request, true, "would start invoices", Map.of("would cut invoices-0", "3 records")))
                 : List.of());
         var run = cluster.run("start", "west", "--topics", "inv.*", "--dry-run");
@@ -300,7 +301,7 @@ final class StartCommandTest {
                 .contains("would request the start of inv.*")
                 .contains("would start invoices")
                 .contains("would cut invoices-0: 3 records");
-        assertThat(values(cluster, RecordValue.StartRequest.class)).isEmpty();
+        assertThat(values(cluster, DaemonRequest.StartRequest.class)).isEmpty();
         assertThat(cluster.state.view().openRequests("west", FakeCluster.NOW_MS))
                 .as("nothing stays behind")
                 .isEmpty();
@@ -309,7 +310,7 @@ final class StartCommandTest {
     @Test
     void aStartThatWouldCutWhatWasWrittenHereNamesItAndTheConsent() {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request request
-                        && record.value() instanceof RecordValue.StartRequest start
+                        && record.value() instanceof DaemonRequest.StartRequest start
                         && start.confirmedLoss() < 3
                 ? List.of(outcome(
                         request,
@@ -323,7 +324,7 @@ final class StartCommandTest {
                 .contains(CliError.LOCAL_RECORDS.number())
                 .contains("would cut invoices-0: 3 records")
                 .contains("--confirm-loss 3");
-        assertThat(values(cluster, RecordValue.StartRequest.class).get(0).confirmedLoss())
+        assertThat(values(cluster, DaemonRequest.StartRequest.class).get(0).confirmedLoss())
                 .isEqualTo(2);
     }
 
@@ -333,14 +334,14 @@ final class StartCommandTest {
         cluster.state.seed(
                 new StateRecord(
                         old,
-                        new RecordValue.StartRequest(
+                        new DaemonRequest.StartRequest(
                                 List.of(),
                                 List.of(),
                                 1,
                                 false,
                                 false,
                                 0,
-                                RecordValue.StartRequest.EARLIEST,
+                                DaemonRequest.StartRequest.EARLIEST,
                                 FakeCluster.NOW_MS)),
                 new StateRecord(
                         new RecordKey.RequestOutcome("west", "r-1"),

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -37,8 +38,8 @@ final class SyncCommandTest {
                         "sync west: everything was checked; 1 skipped; run `mirrorctl describe west` for the reasons",
                         "topics started: new-1,new-2",
                         "groups skipped: 0");
-        assertThat(values(cluster, RecordValue.SyncRequest.class))
-                .containsExactly(new RecordValue.SyncRequest(FakeCluster.NOW_MS + 60_000));
+        assertThat(values(cluster, DaemonRequest.SyncRequest.class))
+                .containsExactly(new DaemonRequest.SyncRequest(FakeCluster.NOW_MS + 60_000));
         assertThat(cluster.state.written()).contains(new StateRecord(new RecordKey.Request("west", "op-1"), null));
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
     }

@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -42,7 +43,7 @@ final class VerifyCommandTest {
 
     /** Daemons that compare at once. */
     private void daemons(UnaryOperator<VerifyPass> ordersOne) {
-        cluster.state.react(record -> record.value() instanceof RecordValue.VerifyRequest request
+        cluster.state.react(record -> record.value() instanceof DaemonRequest.VerifyRequest request
                 ? List.of(
                         ended("orders", 0, compared(request.atMs())),
                         ended("orders", 1, ordersOne.apply(compared(request.atMs()))),
@@ -61,7 +62,7 @@ final class VerifyCommandTest {
                 .containsExactly(
                         new StateRecord(
                                 new RecordKey.Request("west", "op-1"),
-                                new RecordValue.VerifyRequest(
+                                new DaemonRequest.VerifyRequest(
                                         List.of(), RATE, FakeCluster.NOW_MS, FakeCluster.NOW_MS + 30 * DAY)),
                         new StateRecord(new RecordKey.Request("west", "op-1"), null));
     }
@@ -81,7 +82,7 @@ final class VerifyCommandTest {
     void whatCannotBeComparedIsPartialAndNotWaitedFor() {
         cluster.state.seed(Samples.failed("west", "orders", 1, FailureCode.GAP, 3, -1));
         daemons(pass -> pass);
-        cluster.state.react(record -> record.value() instanceof RecordValue.VerifyRequest request
+        cluster.state.react(record -> record.value() instanceof DaemonRequest.VerifyRequest request
                 ? List.of(ended("orders", 0, compared(request.atMs())), ended("users", 0, compared(request.atMs())))
                 : List.of());
         var run = cluster.run("verify", "west");
@@ -97,8 +98,8 @@ final class VerifyCommandTest {
         var late = cluster.run("verify", "west", "--timeout", "50ms", "--topics", "ord.*", "--rate", "2000");
         assertThat(late.exitCode()).as(late.err()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(late.out()).contains("no difference so far; 0 of 2 partitions", "mirrorctl verify west --status");
-        assertThat(values(cluster, RecordValue.VerifyRequest.class))
-                .containsExactly(new RecordValue.VerifyRequest(
+        assertThat(values(cluster, DaemonRequest.VerifyRequest.class))
+                .containsExactly(new DaemonRequest.VerifyRequest(
                         List.of("ord.*"), 2_000, FakeCluster.NOW_MS, FakeCluster.NOW_MS + 30 * DAY));
         assertThat(cluster.run("verify", "west", "--stop").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(cluster.state.view().openRequests("west", FakeCluster.NOW_MS))
@@ -151,7 +152,7 @@ final class VerifyCommandTest {
     void anUnreadablePatternOfARequestDoesNotEndTheStatus() {
         cluster.state.seed(new StateRecord(
                 new RecordKey.Request("west", "odd"),
-                new RecordValue.VerifyRequest(List.of("("), RATE, FakeCluster.NOW_MS, FakeCluster.NOW_MS + DAY)));
+                new DaemonRequest.VerifyRequest(List.of("("), RATE, FakeCluster.NOW_MS, FakeCluster.NOW_MS + DAY)));
         var run = cluster.run("verify", "west", "--status");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(run.out()).contains("orders");

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.check;
 import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -54,14 +55,14 @@ public final class SourceChecks implements StateTopic.Listener, AutoCloseable {
         }
         for (StateRecord record : records) {
             if (record.key() instanceof RecordKey.Request key
-                    && record.value() instanceof RecordValue.CheckRequest request
+                    && record.value() instanceof DaemonRequest.CheckRequest request
                     && request.nodeId() == nodeId) {
                 begin(key, request);
             }
         }
     }
 
-    private void begin(RecordKey.Request key, RecordValue.CheckRequest request) {
+    private void begin(RecordKey.Request key, DaemonRequest.CheckRequest request) {
         try {
             thread.execute(() -> answer(key, request));
         } catch (RejectedExecutionException e) {
@@ -74,7 +75,7 @@ public final class SourceChecks implements StateTopic.Listener, AutoCloseable {
         // Who asked learns it from the same topic.
     }
 
-    private void answer(RecordKey.Request key, RecordValue.CheckRequest request) {
+    private void answer(RecordKey.Request key, DaemonRequest.CheckRequest request) {
         if (request.expiresMs() <= nowMs.getAsLong()) {
             return;
         }
@@ -89,7 +90,7 @@ public final class SourceChecks implements StateTopic.Listener, AutoCloseable {
                 });
     }
 
-    private Findings check(String mirror, RecordValue.CheckRequest request) {
+    private Findings check(String mirror, DaemonRequest.CheckRequest request) {
         try {
             return new SourceCheck(
                             sources,

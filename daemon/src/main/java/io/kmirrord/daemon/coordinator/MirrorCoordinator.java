@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.requests.OldRequests;
 import io.kmirrord.daemon.coordinator.watch.Watchdog;
 import io.kmirrord.daemon.sync.groups.GroupSync;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -134,10 +135,10 @@ public final class MirrorCoordinator implements AutoCloseable {
                     && record.value() instanceof RecordValue.Heartbeat heartbeat) {
                 received.put(key.nodeId(), heartbeat);
             } else if (record.key() instanceof RecordKey.Request key
-                    && record.value() instanceof RecordValue.TopicStart) {
+                    && record.value() instanceof DaemonRequest.TopicStart) {
                 starting.add(key.mirror());
             } else if (record.key() instanceof RecordKey.Request key
-                    && record.value() instanceof RecordValue.CoordinatorRequest) {
+                    && record.value() instanceof DaemonRequest.CoordinatorRequest) {
                 requested.add(key.mirror());
             }
         }

@@ -24,8 +24,8 @@ import io.kmirrord.daemon.sync.configs.ConfigSync;
 import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.statemachine.view.Coordinator;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -158,7 +158,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private @Nullable Duration serve() {
         long now = calls.nowMs();
         calls.state().readOwn(view -> view.openRequests(calls.mirror(), now)).forEach((key, request) -> {
-            if (request instanceof RecordValue.CoordinatorRequest requested && served.add(key)) {
+            if (request instanceof DaemonRequest.CoordinatorRequest requested && served.add(key)) {
                 requested.serve(key, this);
             }
         });
@@ -166,13 +166,13 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     }
 
     @Override
-    public void serve(RecordKey.Request key, RecordValue.PromoteRequest request) {
+    public void serve(RecordKey.Request key, DaemonRequest.PromoteRequest request) {
         List<Rounds> offsets = List.of(groups.rounds(), shares.rounds());
         questions.soon(request("promotion", new Promotion(calls, offsets, key, request)::run));
     }
 
     @Override
-    public void serve(RecordKey.Request key, RecordValue.SyncRequest request) {
+    public void serve(RecordKey.Request key, DaemonRequest.SyncRequest request) {
         SyncNowJob answer = new SyncNowJob(calls, key);
         topics.soon(request("discovery of topics", once(() -> {
             answer.discover(discovery);
@@ -182,7 +182,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     }
 
     @Override
-    public void serve(RecordKey.Request key, RecordValue.DiffRequest request) {
+    public void serve(RecordKey.Request key, DaemonRequest.DiffRequest request) {
         questions.soon(request("comparison", once(new DiffJob(calls, groups, acls, key, request)::run)));
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.salvage;
 
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -23,7 +24,7 @@ final class InventoryPlan {
      */
     record Seen(
             Map<RecordKey.Salvage, RecordValue.Salvage> salvages,
-            Map<RecordKey.Request, RecordValue.SalvagePruneRequest> prunes) {
+            Map<RecordKey.Request, DaemonRequest.SalvagePruneRequest> prunes) {
         static Seen of(StateView view, int nodeId, long nowMs) {
             return new Seen(view.salvages(), view.openPrunes(nodeId, nowMs));
         }

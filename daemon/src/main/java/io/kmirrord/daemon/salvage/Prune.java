@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.salvage;
 
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -28,7 +29,7 @@ final class Prune {
     }
 
     /** Deletes, and returns the record of what came of it. */
-    StateRecord serve(RecordKey.Request key, RecordValue.SalvagePruneRequest request) {
+    StateRecord serve(RecordKey.Request key, DaemonRequest.SalvagePruneRequest request) {
         Map<String, String> details = new TreeMap<>();
         long bytes = 0;
         for (String id : request.salvageIds()) {

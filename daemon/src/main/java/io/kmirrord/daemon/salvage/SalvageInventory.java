@@ -3,7 +3,7 @@ package io.kmirrord.daemon.salvage;
 
 import io.kmirrord.daemon.salvage.InventoryPlan.Seen;
 import io.kmirrord.daemon.shard.EventQueue;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
@@ -59,7 +59,7 @@ public final class SalvageInventory {
             @Override
             public void changed(StateView view, List<StateRecord> records) {
                 boolean requested = records.stream()
-                        .anyMatch(record -> record.value() instanceof RecordValue.SalvagePruneRequest request
+                        .anyMatch(record -> record.value() instanceof DaemonRequest.SalvagePruneRequest request
                                 && request.nodeId() == nodeId);
                 if (requested) {
                     queue.post(() -> within(GATHER));

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.verify;
 import io.kmirrord.daemon.limits.Rate;
 import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.daemon.source.profile.ProfileException;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -80,7 +81,7 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
     public void changed(StateView view, List<StateRecord> records) {
         if (records.stream()
                 .anyMatch(record -> record.key() instanceof RecordKey.Mirror
-                        || record.value() instanceof RecordValue.VerifyRequest)) {
+                        || record.value() instanceof DaemonRequest.VerifyRequest)) {
             changes.release();
         }
     }

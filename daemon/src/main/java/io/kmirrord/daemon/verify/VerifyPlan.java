@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.VerifySettings;
 import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -67,11 +68,11 @@ final class VerifyPlan {
     }
 
     /** Requests of a mirror and what its settings say. */
-    private record Wanted(Map<RecordValue.VerifyRequest, TopicPatterns> requests, VerifySettings settings) {
+    private record Wanted(Map<DaemonRequest.VerifyRequest, TopicPatterns> requests, VerifySettings settings) {
         static Wanted of(StateView view, String mirror, long nowMs) {
-            Map<RecordValue.VerifyRequest, TopicPatterns> requests = new HashMap<>();
+            Map<DaemonRequest.VerifyRequest, TopicPatterns> requests = new HashMap<>();
             view.openRequests(mirror, nowMs).values().forEach(request -> {
-                if (request instanceof RecordValue.VerifyRequest verify) {
+                if (request instanceof DaemonRequest.VerifyRequest verify) {
                     try {
                         requests.put(verify, TopicPatterns.parse(verify.topics()));
                     } catch (BadPatternException e) {
@@ -91,12 +92,12 @@ final class VerifyPlan {
             return requests.isEmpty() && settings.intervalMs() == 0;
         }
 
-        RecordValue.@Nullable VerifyRequest newest(String topic) {
+        DaemonRequest.@Nullable VerifyRequest newest(String topic) {
             return requests.entrySet().stream()
                     .filter(request ->
                             request.getValue().isEmpty() || request.getValue().matches(topic))
                     .map(Map.Entry::getKey)
-                    .max(Comparator.comparingLong(RecordValue.VerifyRequest::atMs))
+                    .max(Comparator.comparingLong(DaemonRequest.VerifyRequest::atMs))
                     .orElse(null);
         }
     }
@@ -128,7 +129,7 @@ final class VerifyPlan {
         long generation = state.id().generation();
         RecordValue.Verification before =
                 VerifyFigures.recorded(view, partition.id(), generation).orElse(null);
-        RecordValue.VerifyRequest request = wanted.newest(partition.topic());
+        DaemonRequest.VerifyRequest request = wanted.newest(partition.topic());
         VerifyPass pass = pass(
                 generation,
                 before == null ? null : before.last(),

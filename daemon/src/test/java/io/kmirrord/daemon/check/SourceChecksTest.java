@@ -13,6 +13,7 @@ import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.testkit.process.Poll;
@@ -56,7 +57,7 @@ final class SourceChecksTest {
     private void ask(String id, int node, String key, String value, long expiresMs) {
         topic.put(
                 new RecordKey.Request("m", id),
-                new RecordValue.CheckRequest(node, Map.of(key, value), List.of("orders"), List.of(), expiresMs));
+                new DaemonRequest.CheckRequest(node, Map.of(key, value), List.of("orders"), List.of(), expiresMs));
     }
 
     private boolean isAnswered(String id) {

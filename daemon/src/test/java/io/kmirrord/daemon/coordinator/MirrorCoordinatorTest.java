@@ -21,6 +21,7 @@ import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.ProducerIdRange;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -107,14 +108,14 @@ final class MirrorCoordinatorTest {
     private void start(String id, long generation, String... includes) {
         topic.put(
                 new RecordKey.Request("m", id),
-                new RecordValue.StartRequest(
+                new DaemonRequest.StartRequest(
                         List.of(includes),
                         List.of(),
                         generation,
                         true,
                         false,
                         0,
-                        RecordValue.StartRequest.EARLIEST,
+                        DaemonRequest.StartRequest.EARLIEST,
                         clock.get() + 60_000));
     }
 

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SalvageReason;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -94,7 +95,7 @@ final class SalvageInventoryTest {
     private void prune(String request, int nodeId, String... ids) {
         topic.put(
                 new RecordKey.Request("west", request),
-                new RecordValue.SalvagePruneRequest(nodeId, List.of(ids), NOW_MS + 1));
+                new DaemonRequest.SalvagePruneRequest(nodeId, List.of(ids), NOW_MS + 1));
     }
 
     private RecordValue.Outcome outcome(String request) {

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -62,7 +63,7 @@ final class VerifyPlanTest {
     private VerifyPlanTest request(long atMs, String... topics) {
         put(
                 new RecordKey.Request("west", "r-" + atMs),
-                new RecordValue.VerifyRequest(List.of(topics), 1_000 + atMs, atMs, NOW + DAY));
+                new DaemonRequest.VerifyRequest(List.of(topics), 1_000 + atMs, atMs, NOW + DAY));
         return this;
     }
 

@@ -10,6 +10,7 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicSettings;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -157,7 +158,7 @@ class DiffIT {
         return fixture.mirrors()
                 .topic()
                 .readToEnd(view -> view.records().stream()
-                        .filter(record -> record.value() instanceof RecordValue.DiffRequest
+                        .filter(record -> record.value() instanceof DaemonRequest.DiffRequest
                                 || (record.value() instanceof RecordValue.Outcome outcome
                                         && outcome.details().containsKey("subjects")))
                         .map(StateRecord::key)

@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -57,7 +58,7 @@ public final class StateCodec {
     private static final Map<String, Class<? extends RecordKey>> KEYS = byName(RecordKey.class);
     private static final Map<String, Class<? extends RecordValue>> VALUES = byName(RecordValue.class);
 
-    /** Types of release 0.1 that {@link RecordValue.FormerRequest} stands for. */
+    /** Types of release 0.1 that {@link DaemonRequest.FormerRequest} stands for. */
     private static final Set<String> FORMER_REQUESTS =
             Set.of("TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest");
 
@@ -191,7 +192,7 @@ public final class StateCodec {
         }
         String name = node.path(TYPE).textValue();
         Class<? extends T> type =
-                types.get(isFormerRequest(name, object) ? RecordValue.FormerRequest.class.getSimpleName() : name);
+                types.get(isFormerRequest(name, object) ? DaemonRequest.FormerRequest.class.getSimpleName() : name);
         if (type == null) {
             throw new UnreadableException(Decoded.Cause.UNKNOWN_TYPE, name);
         }
@@ -272,7 +273,7 @@ public final class StateCodec {
             value.putIfAbsent("chosenStarts", mapper.createObjectNode());
         } else if (value.has("confirmCut")) {
             value.putIfAbsent("confirmedLoss", IntNode.valueOf(0));
-            value.putIfAbsent("fromMs", LongNode.valueOf(RecordValue.StartRequest.EARLIEST));
+            value.putIfAbsent("fromMs", LongNode.valueOf(DaemonRequest.StartRequest.EARLIEST));
         }
         if (value.has("bridgeLinked")) {
             value.putIfAbsent("problem", TextNode.valueOf(""));

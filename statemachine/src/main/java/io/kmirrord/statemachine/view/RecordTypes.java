@@ -12,7 +12,7 @@ final class RecordTypes {
             entry(RecordKey.Mirror.class, RecordValue.Mirror.class),
             entry(RecordKey.MirrorTopic.class, RecordValue.MirrorTopic.class),
             entry(RecordKey.MirrorPartitionState.class, RecordValue.MirrorPartitionState.class),
-            entry(RecordKey.Request.class, RecordValue.Request.class),
+            entry(RecordKey.Request.class, DaemonRequest.class),
             entry(RecordKey.RequestOutcome.class, RecordValue.Outcome.class),
             entry(RecordKey.Operation.class, RecordValue.Operation.class),
             entry(RecordKey.OperationOutcome.class, RecordValue.Outcome.class),

@@ -242,9 +242,9 @@ public final class StateView {
     }
 
     /** Returns the requests of a mirror that nobody has done, expired ones left out. */
-    public Map<RecordKey.Request, RecordValue.Request> openRequests(String mirror, long nowMs) {
+    public Map<RecordKey.Request, DaemonRequest> openRequests(String mirror, long nowMs) {
         boolean exists = mirror(mirror).isPresent();
-        return open(RecordValue.Request.class, nowMs, (key, request) -> exists && isOf(mirror, key));
+        return open(DaemonRequest.class, nowMs, (key, request) -> exists && isOf(mirror, key));
     }
 
     /** Returns the requests of a mirror that have an outcome, which nobody needs once who asked has read it. */
@@ -356,16 +356,16 @@ public final class StateView {
     }
 
     /** Returns the requests to a node to delete salvages that nobody has done, expired ones left out. */
-    public Map<RecordKey.Request, RecordValue.SalvagePruneRequest> openPrunes(int nodeId, long nowMs) {
-        return open(RecordValue.SalvagePruneRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
+    public Map<RecordKey.Request, DaemonRequest.SalvagePruneRequest> openPrunes(int nodeId, long nowMs) {
+        return open(DaemonRequest.SalvagePruneRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
     }
 
     /** Returns the requests to a node to check sources that nobody has answered, expired ones left out. */
-    public Map<RecordKey.Request, RecordValue.CheckRequest> openChecks(int nodeId, long nowMs) {
-        return open(RecordValue.CheckRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
+    public Map<RecordKey.Request, DaemonRequest.CheckRequest> openChecks(int nodeId, long nowMs) {
+        return open(DaemonRequest.CheckRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
     }
 
-    private <T extends RecordValue.Request> Map<RecordKey.Request, T> open(
+    private <T extends DaemonRequest> Map<RecordKey.Request, T> open(
             Class<T> type, long nowMs, BiPredicate<RecordKey.Request, T> wanted) {
         return others(
                 RecordKey.Request.class,

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.codec.Decoded.Known;
 import io.kmirrord.statemachine.codec.Decoded.Unreadable;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -98,7 +99,7 @@ final class RecordRulesTest {
                 .contains("topic is '../x'");
         assertThat(decode(new StateRecord(
                                 new RecordKey.Request("west", "r1"),
-                                new RecordValue.SalvagePruneRequest(1, List.of("../../etc/1"), 9)))
+                                new DaemonRequest.SalvagePruneRequest(1, List.of("../../etc/1"), 9)))
                         .toString())
                 .contains("salvageIds is '../../etc/1'");
     }
@@ -154,7 +155,7 @@ final class RecordRulesTest {
 
     @Test
     void aWriterRefusesWhatNoReaderTakes() {
-        StateRecord record = new StateRecord(new RecordKey.Request("a;b", "r"), new RecordValue.SyncRequest(1));
+        StateRecord record = new StateRecord(new RecordKey.Request("a;b", "r"), new DaemonRequest.SyncRequest(1));
         assertThatThrownBy(() -> StateCodec.checked(record))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("mirror is 'a;b'; accepted: a mirror's name");

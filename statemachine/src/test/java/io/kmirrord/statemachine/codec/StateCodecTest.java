@@ -23,6 +23,7 @@ import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import io.kmirrord.statemachine.view.Acl;
 import io.kmirrord.statemachine.view.CutOwed;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -116,26 +117,26 @@ final class StateCodecTest {
                 new StateRecord(
                         new RecordKey.MirrorPartitionState("west", TOPIC, 1, 3, 1 << 20),
                         new RecordValue.MirrorPartitionState("orders", stopping)),
-                new StateRecord(new RecordKey.Request("west", "r-1"), new RecordValue.FormerRequest(9_000)),
+                new StateRecord(new RecordKey.Request("west", "r-1"), new DaemonRequest.FormerRequest(9_000)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-5"),
-                        new RecordValue.StartRequest(
+                        new DaemonRequest.StartRequest(
                                 List.of("orders", "pay.*"), List.of("pay-tmp"), 17, true, false, 5_001, 1_700, 9)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-3"),
-                        new RecordValue.CheckRequest(
+                        new DaemonRequest.CheckRequest(
                                 3, Map.of("source.profile", "west"), List.of("orders"), List.of(), 9_000)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-11"),
-                        new RecordValue.StartPreview(
-                                new RecordValue.StartRequest(
+                        new DaemonRequest.StartPreview(
+                                new DaemonRequest.StartRequest(
                                         List.of("orders"),
                                         List.of(),
                                         18,
                                         false,
                                         false,
                                         0,
-                                        RecordValue.StartRequest.EARLIEST,
+                                        DaemonRequest.StartRequest.EARLIEST,
                                         9_000),
                                 9_000)),
                 new StateRecord(
@@ -173,7 +174,7 @@ final class StateCodecTest {
                                 2_500)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-7"),
-                        new RecordValue.SalvagePruneRequest(4, List.of("orders-0/17-12-7"), 9_000)),
+                        new DaemonRequest.SalvagePruneRequest(4, List.of("orders-0/17-12-7"), 9_000)),
                 new StateRecord(
                         new RecordKey.Lineage("west", "orders"),
                         new RecordValue.Lineage(List.of(new Hop("south", "cluster-c")), 2_650)),
@@ -206,17 +207,18 @@ final class StateCodecTest {
                                 Map.of("GROUP_ACTIVE", 1),
                                 2_700)),
                 new StateRecord(
-                        new RecordKey.Request("west", "r-9"), new RecordValue.PromoteRequest(List.of("orders"), 9_000)),
-                new StateRecord(new RecordKey.Request("west", "r-10"), new RecordValue.SyncRequest(9_000)),
+                        new RecordKey.Request("west", "r-9"),
+                        new DaemonRequest.PromoteRequest(List.of("orders"), 9_000)),
+                new StateRecord(new RecordKey.Request("west", "r-10"), new DaemonRequest.SyncRequest(9_000)),
                 new StateRecord(
                         new RecordKey.ShareGroupSync("west", "orders", 17),
                         new RecordValue.GroupSync(1, List.of(0), List.of(), List.of(), List.of(), 2_600)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-11"),
-                        new RecordValue.DiffRequest(List.of("orders.*"), List.of("topics", "quotas"), 9_000)),
+                        new DaemonRequest.DiffRequest(List.of("orders.*"), List.of("topics", "quotas"), 9_000)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-12"),
-                        new RecordValue.VerifyRequest(List.of("orders.*"), 50_000_000, 2_750, 9_000)),
+                        new DaemonRequest.VerifyRequest(List.of("orders.*"), 50_000_000, 2_750, 9_000)),
                 new StateRecord(
                         new RecordKey.Verification("west", TOPIC, 3),
                         new RecordValue.Verification(
@@ -283,8 +285,8 @@ final class StateCodecTest {
         byte[] key = codec.encode(new RecordKey.Request("west", "1.5.7"));
         String value = "{\"type\":\"" + type + "\",\"v\":1,\"topic\":\"orders\",\"expiresMs\":9000}";
         assertThat(codec.decode(key, value.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo(new Decoded.Known(
-                        new StateRecord(new RecordKey.Request("west", "1.5.7"), new RecordValue.FormerRequest(9_000))));
+                .isEqualTo(new Decoded.Known(new StateRecord(
+                        new RecordKey.Request("west", "1.5.7"), new DaemonRequest.FormerRequest(9_000))));
     }
 
     @Test

@@ -84,7 +84,7 @@ final class Histories {
     private void request() {
         String mirror = pick(MIRRORS);
         String id = "request-" + operation++;
-        add(new RecordKey.Request(mirror, id), new RecordValue.SyncRequest(Long.MAX_VALUE));
+        add(new RecordKey.Request(mirror, id), new DaemonRequest.SyncRequest(Long.MAX_VALUE));
         if (random.nextBoolean()) {
             add(new RecordKey.RequestOutcome(mirror, id), new RecordValue.Outcome(true, "done", 1, 1, Map.of()));
             if (random.nextBoolean()) {

@@ -178,7 +178,7 @@ final class StateViewTest {
     @Test
     void aRequestIsNotDoneAgain() {
         RecordKey.Request key = new RecordKey.Request("west", "request-1");
-        StateRecord request = new StateRecord(key, new RecordValue.SyncRequest(1_000));
+        StateRecord request = new StateRecord(key, new DaemonRequest.SyncRequest(1_000));
         StateView view = view(mirror(0, false, 0), request, desired(3, 0, "op-1", Desired.MIRRORING));
         assertThat(view.openRequests("west", 999)).containsOnlyKeys(key);
         assertThat(view.openRequests("west", 1_000)).as("expired").isEmpty();
@@ -213,7 +213,7 @@ final class StateViewTest {
     @Test
     void aPruneIsOpenForItsNodeUntilItHasAnOutcomeOrExpires() {
         RecordKey.Request key = new RecordKey.Request("west", "prune-1");
-        StateView view = view(new StateRecord(key, new RecordValue.SalvagePruneRequest(2, List.of("x"), 1_000)));
+        StateView view = view(new StateRecord(key, new DaemonRequest.SalvagePruneRequest(2, List.of("x"), 1_000)));
         assertThat(view.openPrunes(2, 999)).as("no mirror is needed").containsOnlyKeys(key);
         assertThat(view.openPrunes(1, 999)).as("another node").isEmpty();
         assertThat(view.openPrunes(2, 1_000)).as("expired").isEmpty();

@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -39,7 +40,7 @@ public record MirrorFacts(
         Map<String, DesiredTopic> own,
         Set<UUID> withState,
         Map<String, String> elsewhere,
-        Map<RecordKey.Request, RecordValue.TopicStart> starts,
+        Map<RecordKey.Request, DaemonRequest.TopicStart> starts,
         Map<UUID, Integer> deletedAtSource,
         Map<RecordKey.SyncReport, RecordValue.SyncReport> reports) {
 
@@ -75,9 +76,9 @@ public record MirrorFacts(
                     });
                 }
             }
-            Map<RecordKey.Request, RecordValue.TopicStart> starts = new HashMap<>();
+            Map<RecordKey.Request, DaemonRequest.TopicStart> starts = new HashMap<>();
             view.openRequests(mirror, nowMs).forEach((key, request) -> {
-                if (request instanceof RecordValue.TopicStart requested) {
+                if (request instanceof DaemonRequest.TopicStart requested) {
                     starts.put(key, requested);
                 }
             });

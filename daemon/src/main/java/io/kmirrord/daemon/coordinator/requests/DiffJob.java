@@ -19,6 +19,7 @@ import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * writes the outcome before the request expires. Changes nothing. Blocks.
  */
 public record DiffJob(
-        MirrorCalls calls, GroupSync groups, AclSync acls, RecordKey.Request key, RecordValue.DiffRequest request) {
+        MirrorCalls calls, GroupSync groups, AclSync acls, RecordKey.Request key, DaemonRequest.DiffRequest request) {
     private static final Logger LOG = LoggerFactory.getLogger(DiffJob.class);
     /** Time reserved for writing the outcome before the request expires. */
     private static final Duration MARGIN = Duration.ofSeconds(1);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +33,7 @@ public final class OldRequests {
     /** Takes a record, in the order in which they were read. */
     public void take(StateRecord record, long nowNs) {
         if (record.key() instanceof RecordKey.Request key) {
-            if (record.value() instanceof RecordValue.Request request) {
+            if (record.value() instanceof DaemonRequest request) {
                 requests.putIfAbsent(key, new Seen(request.expiresMs(), nowNs));
             } else {
                 requests.remove(key);

@@ -14,6 +14,7 @@ import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -49,13 +50,13 @@ public final class Promotion {
     private final MirrorCalls calls;
     private final List<Rounds> groups;
     private final RecordKey.Request key;
-    private final RecordValue.PromoteRequest request;
+    private final DaemonRequest.PromoteRequest request;
     private Map<TopicPartition, Long> ends = Map.of();
     private PromotionReport.Waiting waiting = PromotionReport.Waiting.NOTHING_KNOWN;
 
     /** @param groups the syncs of group offsets */
     public Promotion(
-            MirrorCalls calls, List<Rounds> groups, RecordKey.Request key, RecordValue.PromoteRequest request) {
+            MirrorCalls calls, List<Rounds> groups, RecordKey.Request key, DaemonRequest.PromoteRequest request) {
         this.calls = calls;
         this.groups = groups;
         this.key = key;

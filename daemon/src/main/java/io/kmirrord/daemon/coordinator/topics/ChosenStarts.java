@@ -11,7 +11,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.sync.groups.LogStarts;
-import io.kmirrord.statemachine.view.RecordValue.StartRequest;
+import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -12,7 +12,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
@@ -125,8 +125,8 @@ record DiscoveryWrites(
                 .forEach((topic, why) -> notes.topic(topic, new Refusal(Refusal.Code.SOURCE_CONFIGS_UNREADABLE, why)));
         long now = calls.nowMs();
         long generation = Math.max(now, facts.highestGeneration() + 1);
-        RecordValue.StartRequest found = new RecordValue.StartRequest(
-                List.of(), List.of(), generation, false, false, 0, RecordValue.StartRequest.EARLIEST, now);
+        DaemonRequest.StartRequest found = new DaemonRequest.StartRequest(
+                List.of(), List.of(), generation, false, false, 0, DaemonRequest.StartRequest.EARLIEST, now);
         List<StateRecord> records = new ArrayList<>();
         List<String> started = new ArrayList<>();
         Map<String, CreateTopic> retries = new HashMap<>();

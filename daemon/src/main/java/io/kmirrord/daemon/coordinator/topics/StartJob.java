@@ -18,6 +18,7 @@ import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -63,14 +64,14 @@ public final class StartJob {
     /** A request that is served. */
     private record Start(
             RecordKey.Request key,
-            RecordValue.StartRequest request,
+            DaemonRequest.StartRequest request,
             MirrorFacts facts,
             MirrorSettings settings,
             StartScope scope) {
 
         /** Nothing is to be changed. */
         boolean isPreview() {
-            return facts.starts().get(key) instanceof RecordValue.StartPreview;
+            return facts.starts().get(key) instanceof DaemonRequest.StartPreview;
         }
 
         /** A predecessor wrote the desired states and did not live to say so: the request is granted, whatever fails by now. */
@@ -117,7 +118,7 @@ public final class StartJob {
         return new RecordValue.Outcome(done, message, -1, 0, details);
     }
 
-    private RecordValue.Outcome serve(RecordKey.Request key, RecordValue.StartRequest request, MirrorFacts facts) {
+    private RecordValue.Outcome serve(RecordKey.Request key, DaemonRequest.StartRequest request, MirrorFacts facts) {
         Start start = parse(key, request, facts);
         DestinationAccess.Nodes nodes = start.begun() || start.isPreview() ? null : checkNodes(request);
         SourceTopics source = askSource(start);
@@ -151,7 +152,7 @@ public final class StartJob {
         return write(start, source, plan, local, chosen);
     }
 
-    private Start parse(RecordKey.Request key, RecordValue.StartRequest request, MirrorFacts facts) {
+    private Start parse(RecordKey.Request key, DaemonRequest.StartRequest request, MirrorFacts facts) {
         try {
             MirrorSettings settings = MirrorSettings.parse(facts.definition().config());
             StartScope scope = StartScope.of(facts.definition(), request);
@@ -169,12 +170,12 @@ public final class StartJob {
         }
     }
 
-    private boolean expiresWithin(Duration wait, RecordValue.StartRequest request) {
+    private boolean expiresWithin(Duration wait, DaemonRequest.StartRequest request) {
         return calls.nowMs() + wait.toMillis() >= request.expiresMs();
     }
 
     /** Returns the nodes of the destination, once all that must be guarded are. */
-    private DestinationAccess.Nodes checkNodes(RecordValue.StartRequest request) {
+    private DestinationAccess.Nodes checkNodes(DaemonRequest.StartRequest request) {
         DestinationAccess.Nodes nodes;
         try {
             nodes = calls.nodes();
@@ -217,7 +218,7 @@ public final class StartJob {
     }
 
     /** Returns which topics that exist here already cannot be started, as by configs that a mirror topic cannot have. */
-    private Map<String, Refusal> unfit(DestinationAccess.Described there, RecordValue.StartRequest request) {
+    private Map<String, Refusal> unfit(DestinationAccess.Described there, DaemonRequest.StartRequest request) {
         Map<String, ConfigAnswer> configs = await(
                 "cannot read the destination's configs",
                 () -> calls.parts().configs().read(there.topics().keySet()));
@@ -228,7 +229,7 @@ public final class StartJob {
                 unfit.put(topic, refusal);
             }
         });
-        if (request.fromMs() != RecordValue.StartRequest.EARLIEST) {
+        if (request.fromMs() != DaemonRequest.StartRequest.EARLIEST) {
             there.topics().keySet().forEach(topic -> unfit.putIfAbsent(topic, TopicCheck.withoutHistory(topic)));
         }
         return unfit;

@@ -10,7 +10,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statemachine.view.RecordValue.StartRequest;
+import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
 import java.util.Collection;

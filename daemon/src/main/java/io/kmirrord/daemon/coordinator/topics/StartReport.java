@@ -5,7 +5,7 @@ import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +23,7 @@ final class StartReport {
     private final Map<String, String> refused = new TreeMap<>();
 
     /** @param failed why topics of the plan are left out, by name */
-    StartReport(RecordValue.StartRequest request, StartPlan plan, Map<String, String> failed) {
+    StartReport(DaemonRequest.StartRequest request, StartPlan plan, Map<String, String> failed) {
         generation = request.generation();
         skipped = new TreeSet<>(plan.skipped());
         plan.refused().forEach((topic, refusal) -> refused.put(topic, refusal.text()));

@@ -6,6 +6,7 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public final class StartScope {
      *
      * @throws IllegalArgumentException naming a pattern that is wrong
      */
-    static StartScope of(RecordValue.Mirror definition, RecordValue.StartRequest request) {
+    static StartScope of(RecordValue.Mirror definition, DaemonRequest.StartRequest request) {
         boolean own = !request.includes().isEmpty();
         return new StartScope(
                 own ? request.includes() : definition.includes(),
@@ -70,7 +71,7 @@ public final class StartScope {
      * Returns the patterns that are followed once a request is granted. Where every topic was stopped the mirror begins anew:
      * what was followed before that is not any more.
      */
-    static List<String> started(MirrorFacts facts, RecordValue.StartRequest request) {
+    static List<String> started(MirrorFacts facts, DaemonRequest.StartRequest request) {
         RecordValue.Mirror definition = facts.definition();
         List<String> requested = request.includes().isEmpty() ? definition.includes() : request.includes();
         return facts.isOver() ? requested : union(definition.started(), requested);

@@ -9,6 +9,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -32,7 +33,7 @@ final class TopicWrites {
             String mirror,
             SourceTopic topic,
             String operationId,
-            RecordValue.StartRequest request,
+            DaemonRequest.StartRequest request,
             LocalRecords local,
             Map<Integer, Long> chosenStarts,
             long nowMs) {
@@ -71,7 +72,7 @@ final class TopicWrites {
     /** The next revision of the mirror's definition with the request's patterns; empty if that changes nothing. */
     static Optional<StateRecord> definition(
             MirrorFacts facts,
-            RecordValue.StartRequest request,
+            DaemonRequest.StartRequest request,
             @Nullable String clusterId,
             String operationId,
             long nowMs) {
@@ -85,7 +86,7 @@ final class TopicWrites {
     }
 
     private static RecordValue.Mirror started(
-            MirrorFacts facts, RecordValue.StartRequest request, @Nullable String clusterId, long atMs) {
+            MirrorFacts facts, DaemonRequest.StartRequest request, @Nullable String clusterId, long atMs) {
         RecordValue.Mirror before = facts.definition();
         return new RecordValue.Mirror(
                 before.config(),

@@ -22,6 +22,7 @@ import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -79,7 +80,7 @@ final class DiffJobTest {
         start();
         site.topic.put(
                 new RecordKey.Request("m", "d1"),
-                new RecordValue.DiffRequest(topics, subjects, site.clock.get() + withinMs));
+                new DaemonRequest.DiffRequest(topics, subjects, site.clock.get() + withinMs));
         RecordKey key = new RecordKey.RequestOutcome("m", "d1");
         assertThat(Poll.until(Duration.ofSeconds(20), () -> has(key))).isTrue();
         return (RecordValue.Outcome)
@@ -306,7 +307,7 @@ final class DiffJobTest {
     void aSubjectOfALaterReleaseIsNotReadAndExpiredRequestsAreLeftAlone() {
         site.topic.put(
                 new RecordKey.Request("m", "late"),
-                new RecordValue.DiffRequest(List.of(), ALL, site.clock.get() + 500));
+                new DaemonRequest.DiffRequest(List.of(), ALL, site.clock.get() + 500));
         DiffAnswer answer = compare("topics", "vows");
         assertThat(answer.subjects()).containsExactly(Subject.TOPICS);
         assertThat(answer.unread()).extracting(Unread::subject).containsExactly("vows");

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -17,7 +18,7 @@ final class OldRequestsTest {
 
     @Test
     void whatNobodyClearedAwayGoesOnceItExpiredLongAgo() {
-        requests.take(new StateRecord(KEY, new RecordValue.FormerRequest(5_000)), 0);
+        requests.take(new StateRecord(KEY, new DaemonRequest.FormerRequest(5_000)), 0);
         assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS - 1, 6_000))
                 .isEmpty();
         assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS, 4_999))
@@ -35,7 +36,7 @@ final class OldRequestsTest {
 
     @Test
     void anOutcomeGoesWithItsRequest() {
-        requests.take(new StateRecord(KEY, new RecordValue.SyncRequest(5_000)), 0);
+        requests.take(new StateRecord(KEY, new DaemonRequest.SyncRequest(5_000)), 0);
         requests.take(new StateRecord(OUTCOME, new RecordValue.Outcome(true, "", 1, 0, Map.of())), 0);
         assertThat(requests.tombstones(mirror -> true, 0, 0)).isEmpty();
         requests.take(new StateRecord(KEY, null), 0);

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -56,7 +57,7 @@ final class PromotionTest {
     private RecordValue.Outcome promote(String id, long withinMs, String... topics) {
         site.topic.put(
                 new RecordKey.Request("m", id),
-                new RecordValue.PromoteRequest(List.of(topics), site.clock.get() + withinMs));
+                new DaemonRequest.PromoteRequest(List.of(topics), site.clock.get() + withinMs));
         RecordKey key = new RecordKey.RequestOutcome("m", id);
         assertThat(Poll.until(
                         Duration.ofSeconds(20),

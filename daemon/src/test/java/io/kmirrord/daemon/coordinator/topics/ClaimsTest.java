@@ -10,6 +10,7 @@ import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -112,14 +113,14 @@ final class ClaimsTest {
     private RecordValue.Outcome askToStartB() {
         site.topic.put(
                 START,
-                new RecordValue.StartRequest(
+                new DaemonRequest.StartRequest(
                         List.of("b"),
                         List.of(),
                         9,
                         false,
                         false,
                         0,
-                        RecordValue.StartRequest.EARLIEST,
+                        DaemonRequest.StartRequest.EARLIEST,
                         site.clock.get() + 60_000));
         RecordKey key = new RecordKey.RequestOutcome("m", START.requestId());
         await(() -> site.topic.ask(view -> view.get(key).isPresent()));

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -68,7 +69,7 @@ final class DiscoveryTest {
     }
 
     private RecordValue.Outcome sync(String id) {
-        site.topic.put(new RecordKey.Request("m", id), new RecordValue.SyncRequest(site.clock.get() + 60_000));
+        site.topic.put(new RecordKey.Request("m", id), new DaemonRequest.SyncRequest(site.clock.get() + 60_000));
         RecordKey key = new RecordKey.RequestOutcome("m", id);
         await(() -> site.topic.ask(view -> view.get(key).isPresent()));
         return (RecordValue.Outcome)

@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.testkit.process.Poll;
@@ -58,15 +59,15 @@ final class LocalRecordsTest {
                 Objects.requireNonNull(site.topic.ask(view -> view.get(key).orElse(null)));
     }
 
-    private RecordValue.StartRequest start(long confirmedLoss) {
-        return new RecordValue.StartRequest(
+    private DaemonRequest.StartRequest start(long confirmedLoss) {
+        return new DaemonRequest.StartRequest(
                 List.of("a"),
                 List.of(),
                 7,
                 false,
                 false,
                 confirmedLoss,
-                RecordValue.StartRequest.EARLIEST,
+                DaemonRequest.StartRequest.EARLIEST,
                 site.clock.get() + 60_000);
     }
 
@@ -84,7 +85,7 @@ final class LocalRecordsTest {
         assertThat(refused.details())
                 .containsEntry("code", "LOCAL_RECORDS")
                 .containsEntry("would cut a-0", "200 records, about 2000 bytes, newest 1970-01-01T00:00:01Z");
-        RecordValue.Outcome shown = ask("s2", new RecordValue.StartPreview(start(0), site.clock.get() + 60_000));
+        RecordValue.Outcome shown = ask("s2", new DaemonRequest.StartPreview(start(0), site.clock.get() + 60_000));
         assertThat(shown.done()).isTrue();
         assertThat(shown.details()).containsOnlyKeys("would cut a-0");
         site.destination.write("a", 0, 1_201);
@@ -109,7 +110,7 @@ final class LocalRecordsTest {
 
     @Test
     void aPreviewStartsNothingWhereNothingWouldBeCut() {
-        RecordValue.Outcome shown = ask("s1", new RecordValue.StartPreview(start(0), site.clock.get() + 60_000));
+        RecordValue.Outcome shown = ask("s1", new DaemonRequest.StartPreview(start(0), site.clock.get() + 60_000));
         assertThat(shown.message())
                 .isEqualTo("would start a; no records written on the destination would be truncated");
         assertThat(isStarted()).isFalse();

@@ -15,7 +15,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.RecordValue.StartRequest;
+import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;

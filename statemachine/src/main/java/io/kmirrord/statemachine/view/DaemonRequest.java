@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.view;
+
+import java.util.List;
+import java.util.Map;
+
+/** Request to daemons. The interfaces that extend it say to which. Immutable. Class and component names are those of the JSON. */
+public sealed interface DaemonRequest extends RecordValue {
+    /** When nobody needs to do it any more, wall clock. */
+    long expiresMs();
+
+    /** Request to the mirror's coordinator to start topics, or to say what that would do. */
+    sealed interface TopicStart extends DaemonRequest {
+        StartRequest start();
+    }
+
+    /** Any other request to the mirror's coordinator. */
+    sealed interface CoordinatorRequest extends DaemonRequest {
+        /** Calls the method for this type: a type that the coordinator does not serve does not compile. */
+        void serve(RecordKey.Request key, Coordinator coordinator);
+    }
+
+    /** Request to the daemon beside one node. */
+    sealed interface NodeRequest extends DaemonRequest {
+        int nodeId();
+    }
+
+    /**
+     * Start topics of the mirror, its new patterns included.
+     *
+     * @param includes topic names and RE2 patterns; empty: those that the mirror has
+     * @param excludes the same, stronger than {@code includes}
+     * @param generation of the topics that start, above all that were
+     * @param confirmedLoss how many records that were written here may be cut, in all topics together
+     * @param fromMs first record of new topics: {@link #EARLIEST}, {@link #LATEST}, or the oldest since this wall clock
+     */
+    record StartRequest(
+            List<String> includes,
+            List<String> excludes,
+            long generation,
+            boolean overwriteLocal,
+            boolean confirmCut,
+            long confirmedLoss,
+            long fromMs,
+            long expiresMs)
+            implements TopicStart {
+        /** All that the source has. */
+        public static final long EARLIEST = -2;
+        /** Records that are written from now on, and those of open transactions. */
+        public static final long LATEST = -1;
+
+        public StartRequest {
+            includes = List.copyOf(includes);
+            excludes = List.copyOf(excludes);
+        }
+
+        @Override
+        public StartRequest start() {
+            return this;
+        }
+    }
+
+    /**
+     * Say what a start would do, and change nothing. Not a StartRequest, as earlier releases would start the topics.
+     */
+    record StartPreview(StartRequest start, long expiresMs) implements TopicStart {}
+
+    /**
+     * Request of a daemon of release 0.1 to the one beside the active controller: nobody carries it out any more. Read so that it
+     * can be cleared away once it has expired.
+     */
+    record FormerRequest(long expiresMs) implements DaemonRequest {}
+
+    /**
+     * Wait until the destination has all that the source has, in topics that are mirrored, and sync consumer groups once
+     * more. The outcome's details hold {@code behind} and {@code writers}.
+     *
+     * @param topics names; empty: all of the mirror
+     */
+    record PromoteRequest(List<String> topics, long expiresMs) implements CoordinatorRequest {
+        public PromoteRequest {
+            topics = List.copyOf(topics);
+        }
+
+        @Override
+        public void serve(RecordKey.Request key, Coordinator coordinator) {
+            coordinator.serve(key, this);
+        }
+    }
+
+    /**
+     * Request to discover new topics and partitions, and to sync groups, configs and ACLs, at once. The
+     * outcome's details hold by subject how much is not synced, and by {@code started} and {@code grown} the topics that are.
+     */
+    record SyncRequest(long expiresMs) implements CoordinatorRequest {
+        @Override
+        public void serve(RecordKey.Request key, Coordinator coordinator) {
+            coordinator.serve(key, this);
+        }
+    }
+
+    /**
+     * Compare what the source has with what is here, and change nothing. The outcome's details are those of
+     * {@link io.kmirrord.statemachine.diff.DiffAnswer}; of one that is not done they hold
+     * {@code code}.
+     *
+     * @param topics topic names and RE2 patterns; empty: all of the mirror
+     * @param subjects names of {@link io.kmirrord.statemachine.diff.Subject}; those of a later release are possible
+     */
+    record DiffRequest(List<String> topics, List<String> subjects, long expiresMs) implements CoordinatorRequest {
+        public DiffRequest {
+            topics = List.copyOf(topics);
+            subjects = List.copyOf(subjects);
+        }
+
+        @Override
+        public void serve(RecordKey.Request key, Coordinator coordinator) {
+            coordinator.serve(key, this);
+        }
+    }
+
+    /**
+     * Try from the host of a node each request that a mirror will make to its source, and change nothing; also for a mirror
+     * that does not exist yet. The outcome is done if all of them succeed; else its details hold, by what was tried, the problem
+     * and what to do about it, a line each.
+     *
+     * @param config settings of the mirror
+     * @param includes topic names and RE2 patterns to try; empty: none
+     * @param excludes the same, stronger
+     */
+    record CheckRequest(
+            int nodeId, Map<String, String> config, List<String> includes, List<String> excludes, long expiresMs)
+            implements NodeRequest {
+        public CheckRequest {
+            config = Map.copyOf(config);
+            includes = List.copyOf(includes);
+            excludes = List.copyOf(excludes);
+        }
+    }
+
+    /**
+     * Compare the replicas of partitions with the source, batch by batch; done by every daemon for the partitions that its broker
+     * leads. It has no outcome: each partition has a {@link Verification}. It ends when it is removed, or expires.
+     *
+     * @param bytesPerSecond that a daemon may read from the source for it, above 0
+     * @param atMs wall clock; names the passes that are done for it
+     */
+    record VerifyRequest(List<String> topics, long bytesPerSecond, long atMs, long expiresMs) implements DaemonRequest {
+        public VerifyRequest {
+            topics = List.copyOf(topics);
+        }
+    }
+
+    /**
+     * Delete files of salvages that lie beside a node, also for a mirror that was deleted. The
+     * outcome is done if none of them is left; its details hold {@code bytes}, and by id why one could not be deleted.
+     */
+    record SalvagePruneRequest(int nodeId, List<String> salvageIds, long expiresMs) implements NodeRequest {
+        public SalvagePruneRequest {
+            salvageIds = List.copyOf(salvageIds);
+        }
+    }
+}
