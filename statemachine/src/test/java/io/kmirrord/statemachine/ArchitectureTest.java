@@ -20,6 +20,7 @@ final class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "io.kmirrord.statemachine",
+                    "io.kmirrord.statemachine.assessment",
                     "io.kmirrord.statemachine.decision",
                     "io.kmirrord.statemachine.diff",
                     "io.kmirrord.statemachine.verify",

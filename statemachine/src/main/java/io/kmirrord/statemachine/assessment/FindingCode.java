@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.assessment;
+
+/** Conditions that rule out "healthy", most urgent first. The names are in JSON output and in metric labels. */
+public enum FindingCode {
+    SOURCE_UNREACHABLE(Health.CRITICAL, "to preview a failover, run `mirrorctl plan failover %s`"),
+    PARTITION_FAILED(Health.CRITICAL, "run `mirrorctl describe %s --failed`"),
+    TOPIC_MISSING(Health.CRITICAL, "follow the advice of `mirrorctl describe %s` for each topic, or exclude it"),
+    REPLICA_DIFFERS(Health.CRITICAL, "run `mirrorctl verify %s`"),
+    UNDER_MIN_ISR(Health.CRITICAL, "start brokers until min.insync.replicas is met; do not lower it"),
+    BRIDGE_NOT_LINKED(Health.CRITICAL, "stop the broker, and install a storage bridge that supports its version"),
+    DAEMON_DOWN(Health.WARNING, "start the daemon on the broker's host, or read its log"),
+    NOT_IN_DESIRED_STATE(Health.WARNING, "run `mirrorctl describe %s` for the reason"),
+    PAUSED(Health.WARNING, "to continue replication, run `mirrorctl resume %s`"),
+    LAGGING(Health.WARNING, "run `mirrorctl lag %s` for the trend"),
+    WRITTEN_AT_SOURCE(Health.WARNING, "move the producers that still write to the source"),
+    DISCOVERY_STALE(Health.WARNING, "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),
+    SYNC_STALE(Health.WARNING, "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),
+    NOT_SYNCED(Health.WARNING, "follow the advice of `mirrorctl describe %s --all` for each item"),
+    LAG_UNKNOWN(Health.UNKNOWN, "retry in a few seconds; daemons of older releases do not report confirmations"),
+    MIN_ISR_UNKNOWN(Health.UNKNOWN, "use a principal with DESCRIBE and DESCRIBE_CONFIGS permission on the topics"),
+    SYNC_UNKNOWN(Health.UNKNOWN, "retry in a few seconds; daemons of older releases do not report their syncs");
+
+    private final Health severity;
+    private final String remedy;
+
+    FindingCode(Health severity, String remedy) {
+        this.severity = severity;
+        this.remedy = remedy;
+    }
+
+    /** Returns the best health that a mirror with this finding can have; never {@link Health#HEALTHY}. */
+    public Health severity() {
+        return severity;
+    }
+
+    /** Returns what the operator of a mirror should do, as a clause. */
+    public String remedy(String mirror) {
+        return remedy.replace("%s", mirror);
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.assessment;
+
+import java.util.Set;
+
+/** Classifies the reasons for which a sync skips an item. Pure. */
+public final class SkipReasons {
+
+    /** The reasons that only repeat that the source is unreachable. */
+    public static final Set<String> OUTAGE = Set.of("ROUND_FAILED", "SOURCE_UNREACHABLE");
+
+    /**
+     * Intended behaviour, and conditions that another finding covers. The exceptions are listed instead of the problems,
+     * so that a new reason is never ignored.
+     */
+    private static final Set<String> NOTES = Set.of(
+            // Groups.
+            "AHEAD_OF_COPY",
+            "GROUP_ACTIVE",
+            "LOCAL_AHEAD",
+            "LOG_MOVED",
+            "NOT_MIRRORING",
+            // Configs.
+            "INHERITED_LESS",
+            "LARGE_BATCHES",
+            "NO_LEADER",
+            "OTHER_MIRROR",
+            "SHRINK_DELAYED",
+            "SHRINK_KEPT",
+            "SOURCE_UNCLEAN_ELECTION",
+            "UNSUPPORTED_KEY",
+            // ACLs.
+            "ADDRESS_RANGE",
+            "DENY_DAEMONS",
+            "DENY_EVERYONE",
+            "INTERNAL_TOPIC",
+            "LIMITED_AT_SOURCE",
+            "NOT_ALLOWED",
+            "NO_AUTHORIZER",
+            "PRINCIPAL_UNKNOWN",
+            "RESOURCE_NEVER_SYNCED",
+            "UNSUPPORTED",
+            "WITHOUT_EFFECT");
+
+    private SkipReasons() {}
+
+    /** Returns whether items that are skipped for a reason need the operator's attention. */
+    public static boolean isProblem(String reason) {
+        return !NOTES.contains(reason);
+    }
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.assessment;
+
+import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the findings about discovery and the syncs, which the coordinator runs for the whole mirror. Pure. */
+final class SyncFindings {
+
+    /** A subject is stale after three intervals and this allowance for the duration of its rounds. */
+    private static final long ALLOWANCE_MS = 30_000;
+
+    private static final int INTERVALS = 3;
+
+    /** Discovery skips these although the source is not known to have a topic that should be replicated. */
+    private static final Set<String> NO_SUCH_TOPIC = Set.of("NO_TOPIC", "INTERNAL_TOPIC");
+
+    private record Key(FindingCode code, String reason) {}
+
+    private SyncFindings() {}
+
+    /** Returns a finding for each subject whose last successful round is too old or unknown. */
+    static List<Finding> ofRounds(@Nullable Coordinated coordinated) {
+        if (coordinated == null) {
+            return List.of(new Finding(FindingCode.SYNC_UNKNOWN, "", 1, List.of(), -1));
+        }
+        List<Finding> findings = new ArrayList<>();
+        new TreeMap<>(coordinated.rounds()).forEach((subject, round) -> {
+            long ageMs = round.ageMs() < 0 ? coordinated.leaseAgeMs() : round.ageMs();
+            if (ageMs > INTERVALS * round.intervalMs() + ALLOWANCE_MS) {
+                FindingCode code =
+                        subject.equals(Coordinated.DISCOVERY) ? FindingCode.DISCOVERY_STALE : FindingCode.SYNC_STALE;
+                findings.add(new Finding(code, subject, 1, List.of(), ageMs));
+            } else if (round.ageMs() < 0) {
+                findings.add(new Finding(FindingCode.SYNC_UNKNOWN, subject, 1, List.of(), -1));
+            }
+        });
+        return findings;
+    }
+
+    /**
+     * Returns one finding for each code and reason of the skipped items.
+     *
+     * @param outage whether the source is unreachable: reasons that only repeat that are left out
+     */
+    static List<Finding> ofReports(Map<String, RecordValue.SyncReport> reports, boolean outage) {
+        Map<Key, Finding> findings = new LinkedHashMap<>();
+        new TreeMap<>(reports)
+                .forEach((subject, report) -> new TreeMap<>(report.counts()).forEach((reason, count) -> {
+                    List<Skipped> named = report.skipped().stream()
+                            .filter(one -> one.reason().equals(reason))
+                            .toList();
+                    FindingCode code = code(subject, reason, named);
+                    if (code != null && count > 0 && !(outage && SkipReasons.OUTAGE.contains(reason))) {
+                        List<String> names = named.stream().map(Skipped::name).toList();
+                        findings.merge(
+                                new Key(code, reason), new Finding(code, reason, count, names, -1), SyncFindings::both);
+                    }
+                }));
+        return List.copyOf(findings.values());
+    }
+
+    private static @Nullable FindingCode code(String subject, String reason, List<Skipped> named) {
+        if (subject.equals(Coordinated.DISCOVERY)) {
+            if (named.stream().anyMatch(one -> one.kind().equals("mirror"))) {
+                return FindingCode.DISCOVERY_STALE;
+            }
+            return NO_SUCH_TOPIC.contains(reason) ? FindingCode.NOT_SYNCED : FindingCode.TOPIC_MISSING;
+        }
+        if (reason.equals(FindingCode.WRITTEN_AT_SOURCE.name())) {
+            return FindingCode.WRITTEN_AT_SOURCE;
+        }
+        return SkipReasons.isProblem(reason) ? FindingCode.NOT_SYNCED : null;
+    }
+
+    private static Finding both(Finding one, Finding two) {
+        return new Finding(
+                one.code(),
+                one.reason(),
+                (int) Math.min(Integer.MAX_VALUE, (long) one.count() + two.count()),
+                Stream.concat(one.scope().stream(), two.scope().stream())
+                        .distinct()
+                        .toList(),
+                -1);
+    }
+}

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.view;
+
+import java.util.Map;
+
+/**
+ * A coordinator's account of its periodic work for one mirror. Ages are measured on its own monotonic clock, in
+ * milliseconds. Immutable. Component names are those of the JSON.
+ *
+ * @param leaseAgeMs since this daemon became the coordinator
+ * @param rounds by subject: {@link #DISCOVERY} and each sync
+ */
+public record Coordinated(long leaseAgeMs, Map<String, Round> rounds) {
+
+    /** The subject of topic discovery, here and in its {@link RecordValue.SyncReport}. */
+    public static final String DISCOVERY = "topics";
+
+    /**
+     * The last successful round of a subject.
+     *
+     * @param ageMs since it started; -1 if none has succeeded under this lease
+     * @param intervalMs the configured pause between rounds
+     */
+    public record Round(long ageMs, long intervalMs) {}
+
+    public Coordinated {
+        rounds = Map.copyOf(rounds);
+    }
+}
