@@ -42,6 +42,7 @@ final class OpenRequests {
                 })
                 .flatMap(key -> view.get(key).stream()
                                 .anyMatch(value -> value instanceof DaemonRequest.DiffRequest
+                                        || value instanceof DaemonRequest.SurveyRequest
                                         || value instanceof DaemonRequest.CheckRequest)
                         // The request first, or it would be open again.
                         ? Stream.of(

@@ -7,6 +7,8 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.SourceCalls;
 import io.kmirrord.daemon.coordinator.requests.DiffJob;
 import io.kmirrord.daemon.coordinator.requests.Promotion;
+import io.kmirrord.daemon.coordinator.requests.SurveyJob;
+import io.kmirrord.daemon.coordinator.requests.Surveyor;
 import io.kmirrord.daemon.coordinator.requests.SyncNowJob;
 import io.kmirrord.daemon.coordinator.topics.Claims;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
@@ -31,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -184,6 +187,23 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     @Override
     public void serve(RecordKey.Request key, DaemonRequest.DiffRequest request) {
         questions.soon(request("comparison", once(new DiffJob(calls, groups, acls, key, request)::run)));
+    }
+
+    @Override
+    public void serve(RecordKey.Request key, DaemonRequest.SurveyRequest request) {
+        questions.soon(request(
+                "survey", once(new SurveyJob(new Surveyor(calls, this::discoverNow), key, request)::run)));
+    }
+
+    /** Runs a discovery that begins after this call. */
+    private CompletableFuture<DiscoveryJob.Found> discoverNow() {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    DiscoveryJob.Found found = discovery.discover();
+                    topics.after(discovery.next(), discover);
+                    return found;
+                },
+                work -> topics.soon(request("discovery of topics", once(work))));
     }
 
     private static Supplier<@Nullable Duration> once(Runnable work) {

@@ -278,6 +278,7 @@ public final class StateCodec {
         if (value.has("bridgeLinked")) {
             value.putIfAbsent("problem", TextNode.valueOf(""));
             value.putIfAbsent("allowedAddresses", mapper.nullNode());
+            value.putIfAbsent("requests", mapper.createArrayNode());
         }
         if (value.path("cutsFollowed") instanceof ArrayNode cuts) {
             value.putIfAbsent(

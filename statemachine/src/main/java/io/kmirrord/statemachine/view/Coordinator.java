@@ -8,4 +8,6 @@ public interface Coordinator {
     void serve(RecordKey.Request key, DaemonRequest.SyncRequest request);
 
     void serve(RecordKey.Request key, DaemonRequest.DiffRequest request);
+
+    void serve(RecordKey.Request key, DaemonRequest.SurveyRequest request);
 }

@@ -3,6 +3,7 @@ package io.kmirrord.statemachine.view;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Request to daemons. The interfaces that extend it say to which. Immutable. Class and component names are those of the JSON. */
 public sealed interface DaemonRequest extends RecordValue {
@@ -16,6 +17,14 @@ public sealed interface DaemonRequest extends RecordValue {
 
     /** Any other request to the mirror's coordinator. */
     sealed interface CoordinatorRequest extends DaemonRequest {
+        /** Returns the names of the types that this release serves, in order. */
+        static List<String> types() {
+            return Stream.of(CoordinatorRequest.class.getPermittedSubclasses())
+                    .map(Class::getSimpleName)
+                    .sorted()
+                    .toList();
+        }
+
         /** Calls the method for this type: a type that the coordinator does not serve does not compile. */
         void serve(RecordKey.Request key, Coordinator coordinator);
     }
@@ -111,6 +120,23 @@ public sealed interface DaemonRequest extends RecordValue {
         public DiffRequest {
             topics = List.copyOf(topics);
             subjects = List.copyOf(subjects);
+        }
+
+        @Override
+        public void serve(RecordKey.Request key, Coordinator coordinator) {
+            coordinator.serve(key, this);
+        }
+    }
+
+    /**
+     * Run discovery, then read the source's offsets. The outcome has the lines of a
+     * {@link io.kmirrord.statemachine.survey.SourceSurvey} in its parts; the details of one that is not done hold {@code code}.
+     *
+     * @param topics topic names and RE2 patterns; empty: all that the mirror has or matches
+     */
+    record SurveyRequest(List<String> topics, long expiresMs) implements CoordinatorRequest {
+        public SurveyRequest {
+            topics = List.copyOf(topics);
         }
 
         @Override

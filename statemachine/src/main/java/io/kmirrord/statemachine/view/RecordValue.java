@@ -320,6 +320,7 @@ public sealed interface RecordValue
      * @param problem why the daemon does nothing, and what to do about it; empty if it acts
      * @param allowedAddresses entries of {@link io.kmirrord.statemachine.settings.AllowedAddresses}; null if the daemon does not
      *     report them. Only {@code mirrorctl} reads them: no daemon takes permissions from the state topic
+     * @param requests types of coordinator requests that the daemon serves; empty if its release does not report them
      */
     record Heartbeat(
             long beat,
@@ -328,10 +329,24 @@ public sealed interface RecordValue
             boolean bridgeLinked,
             long atMs,
             String problem,
-            @Nullable List<String> allowedAddresses)
+            @Nullable List<String> allowedAddresses,
+            List<String> requests)
             implements RecordValue {
         public Heartbeat {
             allowedAddresses = allowedAddresses == null ? null : List.copyOf(allowedAddresses);
+            requests = List.copyOf(requests);
+        }
+
+        /** Of a daemon that does not report the requests that it serves. */
+        public Heartbeat(
+                long beat,
+                String host,
+                String daemonVersion,
+                boolean bridgeLinked,
+                long atMs,
+                String problem,
+                @Nullable List<String> allowedAddresses) {
+            this(beat, host, daemonVersion, bridgeLinked, atMs, problem, allowedAddresses, List.of());
         }
 
         /** Of a daemon that does not report its allowed addresses. */

@@ -217,6 +217,9 @@ final class StateCodecTest {
                         new RecordKey.Request("west", "r-11"),
                         new DaemonRequest.DiffRequest(List.of("orders.*"), List.of("topics", "quotas"), 9_000)),
                 new StateRecord(
+                        new RecordKey.Request("west", "r-13"),
+                        new DaemonRequest.SurveyRequest(List.of("orders.*"), 9_000)),
+                new StateRecord(
                         new RecordKey.Request("west", "r-12"),
                         new DaemonRequest.VerifyRequest(List.of("orders.*"), 50_000_000, 2_750, 9_000)),
                 new StateRecord(

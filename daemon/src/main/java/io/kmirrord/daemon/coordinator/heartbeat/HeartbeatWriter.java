@@ -5,6 +5,7 @@ import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -166,7 +167,8 @@ public final class HeartbeatWriter {
                         nowLinked,
                         time,
                         "",
-                        self.addresses().entries()));
+                        self.addresses().entries(),
+                        DaemonRequest.CoordinatorRequest.types()));
         queue.then(writer.write(List.of(record)), (done, problem) -> {
             writing = false;
             if (problem != null) {

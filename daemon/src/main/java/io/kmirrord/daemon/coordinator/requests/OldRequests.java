@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
+import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -62,7 +63,8 @@ public final class OldRequests {
         });
         outcomes.forEach(key -> {
             if (mirrors.test(key.mirror())
-                    && !requests.containsKey(new RecordKey.Request(key.mirror(), key.requestId()))) {
+                    && !requests.containsKey(
+                            new RecordKey.Request(key.mirror(), OutcomeParts.whole(key.requestId())))) {
                 tombstones.add(new StateRecord(key, null));
             }
         });

@@ -88,7 +88,8 @@ public final class StartScope {
         return includes.isEmpty();
     }
 
-    private boolean means(String topic) {
+    /** Returns whether the patterns match a topic that is not internal. */
+    public boolean means(String topic) {
         return !Names.isInternal(topic) && includes.matches(topic) && !excludes.matches(topic);
     }
 

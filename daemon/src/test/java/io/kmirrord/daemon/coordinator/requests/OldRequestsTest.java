@@ -3,10 +3,12 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,16 @@ final class OldRequestsTest {
         requests.take(new StateRecord(KEY, null), 0);
         assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS, 6_000))
                 .isEmpty();
+    }
+
+    @Test
+    void thePartsOfAnOutcomeGoWithItsRequest() {
+        RecordKey part = new RecordKey.RequestOutcome("m", OutcomeParts.id("r-1", 3));
+        requests.take(new StateRecord(KEY, new DaemonRequest.SurveyRequest(List.of(), 5_000)), 0);
+        requests.take(new StateRecord(part, new RecordValue.Outcome(true, "", 1, 0, Map.of())), 0);
+        assertThat(requests.tombstones(mirror -> true, 0, 0)).isEmpty();
+        requests.take(new StateRecord(KEY, null), 0);
+        assertThat(requests.tombstones(mirror -> true, 0, 0)).containsExactly(new StateRecord(part, null));
     }
 
     @Test

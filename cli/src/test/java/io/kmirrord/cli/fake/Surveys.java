@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.fake;
+
+import io.kmirrord.statemachine.codec.OutcomeParts;
+import io.kmirrord.statemachine.codec.SurveyCodec;
+import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** A coordinator of this release on node 1 of a {@link FakeCluster}. */
+public final class Surveys {
+    private Surveys() {}
+
+    /** Makes the daemon of node 1 the coordinator of every mirror, and lets it announce all requests. */
+    public static void coordinate(FakeCluster cluster) {
+        IntStream.range(0, StatePartitions.COUNT).forEach(partition -> cluster.state.lead(partition, 1));
+        cluster.state.seed(new StateRecord(
+                new RecordKey.Heartbeat(1),
+                new RecordValue.Heartbeat(
+                        2,
+                        "host-1",
+                        "0.2.0+0123456789ab",
+                        true,
+                        FakeCluster.NOW_MS - 2_000,
+                        "",
+                        null,
+                        DaemonRequest.CoordinatorRequest.types())));
+    }
+
+    /** Responds to every request for source offsets with a survey. Replaces the cluster's reaction. */
+    public static void answer(FakeCluster cluster, SourceSurvey survey) {
+        coordinate(cluster);
+        cluster.state.react(record -> response(record, survey));
+    }
+
+    /** Returns the coordinator's response to a record; nothing unless it is a request for source offsets. */
+    public static List<StateRecord> response(StateRecord record, SourceSurvey survey) {
+        if (!(record.key() instanceof RecordKey.Request key && record.value() instanceof DaemonRequest.SurveyRequest)) {
+            return List.of();
+        }
+        List<StateRecord> records = new ArrayList<>();
+        for (RecordValue.Outcome part : OutcomeParts.split(new SurveyCodec().encode(survey), 1, survey.atMs())) {
+            records.add(new StateRecord(
+                    new RecordKey.RequestOutcome(key.mirror(), OutcomeParts.id(key.requestId(), records.size())),
+                    part));
+        }
+        records.add(new StateRecord(
+                new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
+                new RecordValue.Outcome(true, "read", 1, survey.atMs(), OutcomeParts.announced(records.size()))));
+        return records;
+    }
+}

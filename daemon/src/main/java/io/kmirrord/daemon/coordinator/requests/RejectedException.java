@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import io.kmirrord.statemachine.view.RecordValue;
+import java.time.Duration;
+import org.apache.kafka.common.errors.RetriableException;
+import org.jspecify.annotations.Nullable;
+
+/** Ends a request with an outcome that is not done. */
+final class RejectedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String code;
+
+    RejectedException(String code, String text) {
+        super(text);
+        this.code = code;
+    }
+
+    /** Returns the failure of a request to the source. */
+    static RejectedException ofSource(@Nullable Throwable problem, Duration waited) {
+        if (problem instanceof RetriableException) {
+            return new RejectedException("UNREACHABLE", String.valueOf(problem.getMessage()));
+        }
+        RecordValue.Outcome outcome = DiffOutcome.noSource(problem, waited);
+        return new RejectedException(outcome.details().getOrDefault("code", ""), outcome.message());
+    }
+
+    String code() {
+        return code;
+    }
+
+    RecordValue.Outcome outcome() {
+        return DiffOutcome.refused(code, String.valueOf(getMessage()));
+    }
+}

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
+import io.kmirrord.daemon.coordinator.topics.StartScope;
+import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.daemon.sync.groups.LogRange;
+import io.kmirrord.daemon.sync.groups.LogRanges;
+import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the topics of a survey, and explains those that are not replicated. Immutable; pure. */
+final class SurveyedTopics {
+    private final MirrorFacts facts;
+    private final SourceTopics source;
+    private final StartScope scope;
+    private final Set<String> names = new TreeSet<>();
+    private final Map<String, Skipped> skipped = new HashMap<>();
+    private final boolean discovered;
+    private final @Nullable Skipped ofMirror;
+
+    /** Offsets of the source. */
+    record Offsets(LogStarts stable, LogRanges logs) {}
+
+    /**
+     * @param patterns empty: all topics that the mirror has or matches
+     * @param found null if discovery did not complete
+     * @throws IllegalArgumentException naming a pattern of the mirror that is invalid
+     */
+    SurveyedTopics(MirrorFacts facts, TopicPatterns patterns, SourceTopics source, DiscoveryJob.@Nullable Found found) {
+        this.facts = facts;
+        this.source = source;
+        this.scope = StartScope.of(facts.definition());
+        this.discovered = found != null;
+        names.addAll(facts.own().keySet());
+        Stream.concat(source.topics().keySet().stream(), source.unavailable().keySet().stream())
+                .filter(scope::means)
+                .forEach(names::add);
+        names.removeIf(name -> !patterns.isEmpty() && !patterns.matches(name));
+        List<Skipped> notes = found == null ? List.of() : found.skipped();
+        notes.stream().filter(one -> one.kind().equals("topic")).forEach(one -> skipped.put(one.name(), one));
+        ofMirror = notes.stream()
+                .filter(one -> one.kind().equals("mirror"))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the source's partitions that have a leader. A request for another would wait for its timeout. */
+    Set<TopicPartition> readable() {
+        Set<TopicPartition> partitions = new HashSet<>();
+        names.stream()
+                .map(source.topics()::get)
+                .filter(Objects::nonNull)
+                .forEach(topic -> topic.partitions().forEach((number, partition) -> {
+                    if (partition.leaderId() >= 0) {
+                        partitions.add(new TopicPartition(topic.name(), number));
+                    }
+                }));
+        return partitions;
+    }
+
+    /** Returns the ids of the topics that belong to the mirror, by name. */
+    Map<String, UUID> mirrored() {
+        Map<String, UUID> ids = new HashMap<>();
+        facts.own().forEach((name, desired) -> {
+            if (names.contains(name) && desired.topicId() != null) {
+                ids.put(name, desired.topicId());
+            }
+        });
+        return ids;
+    }
+
+    SourceSurvey survey(Offsets offsets, LogRanges destination, long nowMs) {
+        Map<String, SourceSurvey.Topic> topics = new HashMap<>();
+        names.forEach(name -> topics.put(name, topic(name, offsets, destination)));
+        return new SourceSurvey(topics, nowMs);
+    }
+
+    private SourceSurvey.Topic topic(String name, Offsets offsets, LogRanges destination) {
+        SourceTopic topic = source.topics().get(name);
+        int count = topic == null ? 0 : topic.partitions().size();
+        List<SourceSurvey.Partition> partitions = new ArrayList<>();
+        String unread = "";
+        for (int number = 0; number < count; number++) {
+            TopicPartition partition = new TopicPartition(name, number);
+            LogRange log = offsets.logs().ranges().get(partition);
+            LogRange local = destination.ranges().get(partition);
+            partitions.add(new SourceSurvey.Partition(
+                    log == null ? SourceSurvey.UNKNOWN : log.start(),
+                    offsets.stable().starts().getOrDefault(partition, SourceSurvey.UNKNOWN),
+                    log == null ? SourceSurvey.UNKNOWN : log.end(),
+                    local == null ? SourceSurvey.UNKNOWN : local.end()));
+            if (log == null && unread.isEmpty()) {
+                String why = offsets.stable().failed().getOrDefault(partition, "it has no leader");
+                unread = "the offsets of " + partition + " cannot be read on the source: "
+                        + offsets.logs().failed().getOrDefault(partition, why);
+            }
+        }
+        return new SourceSurvey.Topic(
+                topic == null ? null : topic.id(), scope.means(name), partitions, skipped(name, topic), unread);
+    }
+
+    private @Nullable Skipped skipped(String name, @Nullable SourceTopic topic) {
+        DesiredTopic own = facts.own().get(name);
+        if (own != null && topic != null && own.topicId() != null && !topic.id().equals(own.topicId())) {
+            return skipped(
+                    name,
+                    SourceSurvey.SOURCE_TOPIC_RECREATED,
+                    "was deleted and recreated on the source, and the new topic is not replicated");
+        }
+        if (skipped.containsKey(name)) {
+            return skipped.get(name);
+        }
+        if (topic == null) {
+            Refusal.Code code =
+                    source.notAllowed().contains(name) ? Refusal.Code.TOPIC_NOT_ALLOWED : Refusal.Code.NO_TOPIC;
+            String why = source.unavailable()
+                    .getOrDefault(name, "it was deleted, or the mirror's principal lacks DESCRIBE on it");
+            return skipped(name, code.name(), "cannot be read on the source: " + why);
+        }
+        return own == null ? notStarted(name) : null;
+    }
+
+    private Skipped notStarted(String name) {
+        if (!discovered) {
+            return skipped(name, SourceSurvey.DISCOVERY_PENDING, "has not been handled by discovery yet");
+        }
+        return ofMirror == null
+                ? skipped(
+                        name,
+                        SourceSurvey.NOT_STARTED,
+                        "matches the mirror but was never started; run mirrorctl start " + facts.mirror() + " --topics "
+                                + name + ", or exclude it")
+                : skipped(name, ofMirror.reason(), "is not started: " + ofMirror.text());
+    }
+
+    private static Skipped skipped(String name, String reason, String predicate) {
+        return new Skipped("topic", name, reason, "topic '" + name + "' " + predicate);
+    }
+}
