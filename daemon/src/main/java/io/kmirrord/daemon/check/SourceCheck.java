@@ -9,6 +9,8 @@ import io.kmirrord.daemon.source.profile.ProfileException;
 import io.kmirrord.daemon.sync.acls.AclAnswer;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.statemachine.decision.Failure;
@@ -27,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -37,6 +40,8 @@ final class SourceCheck {
     private static final long ANSWER_MS = Duration.ofSeconds(15).toMillis();
     /** Of many topics the first ones are tried: a right is seldom missing on one alone. */
     private static final int MOST_TOPICS = 500;
+    /** Old brokers take two round trips for each group. */
+    private static final int MOST_GROUPS = 50;
 
     private final SourceClients sources;
     private final String stateTopic;
@@ -158,9 +163,32 @@ final class SourceCheck {
     }
 
     private void groups(SourceAdmin admin) {
+        GroupScope scope;
         try {
-            for (String problem : await(admin.groups().list()).problems()) {
-                findings.add("groups", problem, "grant DESCRIBE on the groups to the mirror's principal");
+            scope = new GroupScope(settings.groups());
+        } catch (IllegalArgumentException e) {
+            findings.add("groups", String.valueOf(e.getMessage()), "correct groups.include or groups.exclude");
+            return;
+        }
+        try {
+            GroupList list = await(admin.groups().list(scope));
+            if (!list.problems().isEmpty()) {
+                findings.add(
+                        "groups",
+                        "some groups cannot be listed: " + String.join("; ", list.problems()),
+                        "check the source's brokers, then retry");
+            }
+            list.hidden().forEach(entry -> findings.add("groups " + entry, GroupList.HIDDEN, GroupList.HIDDEN_REMEDY));
+            // DESCRIBE on the cluster lists groups whose offsets the principal cannot read.
+            Set<String> tried =
+                    scope.of(list).stream().sorted().limit(MOST_GROUPS).collect(Collectors.toSet());
+            for (String group :
+                    new TreeSet<>(await(admin.groups().offsets(tried)).denied())) {
+                findings.topic(
+                        "group " + group,
+                        "DESCRIBE",
+                        "the mirror's principal cannot read the group's offsets",
+                        "grant DESCRIBE on the group to the mirror's principal, or add the group to groups.exclude");
             }
         } catch (RuntimeException e) {
             admin("groups", e);

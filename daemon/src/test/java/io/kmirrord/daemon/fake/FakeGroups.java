@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
+import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.LogRanges;
 import io.kmirrord.daemon.sync.groups.LogStarts;
@@ -31,6 +32,8 @@ public final class FakeGroups implements ClusterGroups {
     private final Map<TopicPartition, Long> young = new HashMap<>();
     private final Set<TopicPartition> growing = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
+    private final Map<String, Set<TopicPartition>> assigned = new HashMap<>();
+    private List<String> hidden = List.of();
     private @Nullable RuntimeException failure;
     private int rangesAsked;
 
@@ -124,9 +127,9 @@ public final class FakeGroups implements ClusterGroups {
     }
 
     @Override
-    public synchronized CompletableFuture<GroupList> list() {
+    public synchronized CompletableFuture<GroupList> list(GroupScope scope) {
         return failure == null
-                ? CompletableFuture.completedFuture(new GroupList(kinds, problems))
+                ? CompletableFuture.completedFuture(new GroupList(kinds, problems, hidden))
                 : CompletableFuture.failedFuture(failure);
     }
 
@@ -190,5 +193,23 @@ public final class FakeGroups implements ClusterGroups {
             }
         });
         return CompletableFuture.completedFuture(new LogRanges(found, unread));
+    }
+
+    /** Reports entries of groups.include whose groups may be missing from the list. */
+    public synchronized void hide(String... entries) {
+        hidden = List.of(entries);
+    }
+
+    /** Gives a group a member that is assigned a partition. */
+    public synchronized void assign(String group, TopicPartition partition) {
+        kinds.put(group, GroupList.Kind.ACTIVE);
+        assigned.put(group, Set.of(partition));
+    }
+
+    @Override
+    public synchronized CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups) {
+        Map<String, Set<TopicPartition>> found = new HashMap<>(assigned);
+        found.keySet().retainAll(groups);
+        return CompletableFuture.completedFuture(found);
     }
 }

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.ProducerCommits;
@@ -119,7 +120,7 @@ class GroupCommitsIT {
             assertThat(refused.values()).allMatch(CommitRefusal::hasMembers);
             assertThat(places.all("g-classic")).isEmpty();
             awaitCommitted("g-empty", 10);
-            GroupList listed = groups().list().join();
+            GroupList listed = groups().list(GroupScope.ALL).join();
             assertThat(listed.groups())
                     .containsEntry("g-classic", GroupList.Kind.ACTIVE)
                     .containsEntry("g-consumer", GroupList.Kind.ACTIVE)

@@ -29,7 +29,7 @@ public record GroupReading(GroupList list, GroupOffsets offsets) {
 
     /** Asks a cluster for groups, then for their offsets; blocks. */
     public static GroupReading of(ClusterGroups cluster, GroupScope scope) {
-        GroupList list = await(cluster::list);
+        GroupList list = await(() -> cluster.list(scope));
         return new GroupReading(list, await(() -> cluster.offsets(scope.of(list))));
     }
 
@@ -51,10 +51,14 @@ public record GroupReading(GroupList list, GroupOffsets offsets) {
         if (!here.list().problems().isEmpty()) {
             theirs.keySet().retainAll(here.list().groups().keySet());
         }
-        if (!source.list().problems().isEmpty()) {
+        if (!source.list().isComplete()) {
             ours.keySet().retainAll(source.list().groups().keySet());
         }
         List<Unread> unread = new ArrayList<>(unread(Side.SOURCE, source));
+        for (String entry : source.list().hidden()) {
+            unread.add(
+                    new Unread(Subject.GROUPS, Side.SOURCE, entry + ": " + GroupList.HIDDEN, GroupList.HIDDEN_REMEDY));
+        }
         unread.addAll(unread(Side.DESTINATION, here));
         return new Part(
                 new GroupComparison(states, theirs, ours, here.list().groups(), reported, syncing, intervalMs)

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,10 +17,14 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
@@ -28,17 +33,24 @@ import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Groups by Kafka's Admin client, which asks every coordinator. */
 public final class AdminGroups implements ClusterGroups {
     private static final int RANGES_TIMEOUT_MS = 5_000;
+    private static final int DEFAULT_OFFSETS_PARTITIONS = 50;
+    private static final int BATCHED_PROBES = 200;
 
     private static final String RETENTION_MINUTES = "offsets.retention.minutes";
     private static final Duration DEFAULT_RETENTION = Duration.ofDays(7);
@@ -51,6 +63,10 @@ public final class AdminGroups implements ClusterGroups {
      * types are new enough.
      */
     private volatile boolean together = true;
+    /** True once a listing has shown that the brokers report types. */
+    private volatile boolean typed;
+
+    private final ListingEvidence evidence = new ListingEvidence();
 
     /**
      * @param type of the groups
@@ -62,23 +78,87 @@ public final class AdminGroups implements ClusterGroups {
     }
 
     @Override
-    public CompletableFuture<GroupList> list() {
-        return admin.get()
-                .thenApply(Admin::listGroups)
-                .thenCompose(requested -> Answers.future(requested.valid())
-                        .thenCombine(Answers.future(requested.errors()), (groups, errors) -> {
-                            Map<String, GroupList.Kind> kinds = new HashMap<>();
-                            groups.forEach(group -> kinds.put(group.groupId(), kind(type, group)));
-                            if (!groups.isEmpty()) {
-                                together = groups.stream()
-                                        .allMatch(group -> group.type().isPresent());
-                            }
-                            List<String> problems = errors.stream()
-                                    .map(problem -> String.valueOf(problem.getMessage()))
-                                    .distinct()
-                                    .toList();
-                            return new GroupList(kinds, problems);
-                        }));
+    public CompletableFuture<GroupList> list(GroupScope scope) {
+        return admin.get().thenCompose(made -> {
+            Listing listing = new Listing(made);
+            if (type == GroupType.CONSUMER) {
+                return evidence.list(listing, scope);
+            }
+            // Brokers that report no types have no share groups. A missing permission is the same for both types, and
+            // is reported with the consumer groups.
+            return together
+                    ? evidence.list(listing, scope)
+                            .thenApply(list -> new GroupList(list.groups(), list.problems(), List.of()))
+                    : listing.list();
+        });
+    }
+
+    /** The requests of one listing. */
+    private final class Listing implements ListingEvidence.Cluster {
+        private final Admin client;
+        private final boolean batched = typed;
+
+        Listing(Admin client) {
+            this.client = client;
+        }
+
+        @Override
+        public CompletableFuture<GroupList> list() {
+            ListGroupsResult requested = client.listGroups();
+            return Answers.future(requested.valid())
+                    .thenCombine(Answers.future(requested.errors()), (groups, errors) -> {
+                        Map<String, GroupList.Kind> kinds = new HashMap<>();
+                        groups.forEach(group -> kinds.put(group.groupId(), kind(type, group)));
+                        if (!groups.isEmpty()) {
+                            together = groups.stream()
+                                    .allMatch(group -> group.type().isPresent());
+                            typed = together;
+                        }
+                        List<String> problems = errors.stream()
+                                .map(problem -> String.valueOf(problem.getMessage()))
+                                .distinct()
+                                .toList();
+                        return new GroupList(kinds, problems, List.of());
+                    });
+        }
+
+        @Override
+        public CompletableFuture<Map<Integer, Integer>> leaders() {
+            return Answers.future(client.describeTopics(List.of(ListingEvidence.OFFSETS_TOPIC))
+                            .allTopicNames())
+                    .thenApply(topics -> topics.values().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .collect(Collectors.toMap(TopicPartitionInfo::partition, AdminGroups::leader)));
+        }
+
+        @Override
+        public CompletableFuture<GroupOffsets> probe(Set<String> groups) {
+            int timeoutMs = batched ? RANGES_TIMEOUT_MS : 2 * RANGES_TIMEOUT_MS;
+            return committed(client, groups, batched, new ListConsumerGroupOffsetsOptions().timeoutMs(timeoutMs));
+        }
+
+        @Override
+        public int probes() {
+            return batched ? BATCHED_PROBES : DEFAULT_OFFSETS_PARTITIONS;
+        }
+
+        @Override
+        public CompletableFuture<Boolean> describesCluster() {
+            DescribeClusterOptions options = new DescribeClusterOptions().includeAuthorizedOperations(true);
+            return Answers.future(client.describeCluster(options).authorizedOperations())
+                    .handle((operations, problem) -> {
+                        // Brokers before 2.3 do not report operations.
+                        if (problem != null && !(Problems.unwrap(problem) instanceof UnsupportedVersionException)) {
+                            throw new CompletionException(Problems.unwrap(problem));
+                        }
+                        return operations != null && operations.contains(AclOperation.DESCRIBE);
+                    });
+        }
+    }
+
+    private static int leader(TopicPartitionInfo partition) {
+        Node leader = partition.leader();
+        return leader == null || leader.isEmpty() ? -1 : leader.id();
     }
 
     /**
@@ -102,30 +182,32 @@ public final class AdminGroups implements ClusterGroups {
         if (groups.isEmpty()) {
             return CompletableFuture.completedFuture(new GroupOffsets(Map.of(), Map.of()));
         }
-        return type == GroupType.SHARE ? starts(groups) : committed(groups);
+        return type == GroupType.SHARE
+                ? starts(groups)
+                : admin.get()
+                        .thenCompose(made -> committed(made, groups, together, new ListConsumerGroupOffsetsOptions()));
     }
 
-    private CompletableFuture<GroupOffsets> committed(Set<String> groups) {
+    private static CompletableFuture<GroupOffsets> committed(
+            Admin admin, Set<String> groups, boolean batched, ListConsumerGroupOffsetsOptions options) {
         Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
         Failed failed = new Failed();
-        return admin.get()
-                .thenCompose(made -> {
-                    Optional<ListConsumerGroupOffsetsResult> all =
-                            together ? Optional.of(requested(made, groups)) : Optional.empty();
-                    return gather(
-                            groups,
-                            group -> Answers.future(all.orElseGet(() -> requested(made, Set.of(group)))
-                                    .partitionsToOffsetAndMetadata(group)),
-                            (group, answer) -> offsets.put(group, committed(answer)),
-                            failed::add);
-                })
+        Optional<ListConsumerGroupOffsetsResult> all =
+                batched ? Optional.of(requested(admin, groups, options)) : Optional.empty();
+        return gather(
+                        groups,
+                        group -> Answers.future(all.orElseGet(() -> requested(admin, Set.of(group), options))
+                                .partitionsToOffsetAndMetadata(group)),
+                        (group, answer) -> offsets.put(group, committed(answer)),
+                        failed::add)
                 .thenApply(nothing -> new GroupOffsets(offsets, failed.why, failed.denied));
     }
 
-    private static ListConsumerGroupOffsetsResult requested(Admin admin, Set<String> groups) {
+    private static ListConsumerGroupOffsetsResult requested(
+            Admin admin, Set<String> groups, ListConsumerGroupOffsetsOptions options) {
         Map<String, ListConsumerGroupOffsetsSpec> specs = new HashMap<>();
         groups.forEach(group -> specs.put(group, new ListConsumerGroupOffsetsSpec()));
-        return admin.listConsumerGroupOffsets(specs);
+        return admin.listConsumerGroupOffsets(specs, options);
     }
 
     private CompletableFuture<GroupOffsets> starts(Set<String> groups) {
@@ -186,6 +268,35 @@ public final class AdminGroups implements ClusterGroups {
                 why.put(group, reported);
             }
         }
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups) {
+        // A share group has a start offset in every partition that it reads.
+        if (groups.isEmpty() || type == GroupType.SHARE) {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        Map<String, Set<TopicPartition>> assigned = new HashMap<>();
+        List<Throwable> failures = new ArrayList<>();
+        return admin.get()
+                .thenApply(made -> made.describeConsumerGroups(groups).describedGroups())
+                .thenCompose(requested -> gather(
+                        groups,
+                        group -> Answers.future(Objects.requireNonNull(requested.get(group))),
+                        (group, description) -> assigned.put(
+                                group,
+                                description.members().stream()
+                                        .flatMap(member -> member.assignment().topicPartitions().stream())
+                                        .collect(Collectors.toSet())),
+                        (group, problem) -> failures.add(problem)))
+                .thenApply(nothing -> {
+                    for (Throwable problem : failures) {
+                        if (problem instanceof RetriableException) {
+                            throw new CompletionException(problem);
+                        }
+                    }
+                    return assigned;
+                });
     }
 
     @Override

@@ -10,10 +10,20 @@ import org.apache.kafka.common.TopicPartition;
 /** Reads the consumer groups of a cluster, and the start and end offsets of its logs. Thread-safe; does not block. */
 public interface ClusterGroups {
 
-    /** Asks every coordinator for the groups that our principal may describe. */
-    CompletableFuture<GroupList> list();
+    /**
+     * Asks every coordinator for the groups that our principal may describe.
+     *
+     * @param scope the groups for which the list says whether it is complete; it contains other groups too
+     */
+    CompletableFuture<GroupList> list(GroupScope scope);
 
     CompletableFuture<GroupOffsets> offsets(Set<String> groups);
+
+    /**
+     * Asks which partitions the members of consumer groups are assigned. Groups that are not consumer groups, such as those
+     * of Kafka Connect, and groups that our principal may not describe are left out.
+     */
+    CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups);
 
     /** Asks leaders where logs begin; one that does not answer in some seconds failed. */
     CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions);

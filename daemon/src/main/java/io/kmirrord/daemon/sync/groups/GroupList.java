@@ -8,12 +8,27 @@ import java.util.Map;
  * The groups of a cluster. Immutable.
  *
  * @param groups by id
- * @param problems why some coordinators did not list theirs; empty: this is all
+ * @param problems why some coordinators did not list theirs for the time being
+ * @param hidden entries of {@code groups.include} whose groups the cluster may omit because our principal lacks a
+ *     permission; if there are neither problems nor such entries, the list is complete
  */
-public record GroupList(Map<String, Kind> groups, List<String> problems) {
+public record GroupList(Map<String, Kind> groups, List<String> problems, List<String> hidden) {
+    /** Explains an entry of {@link #hidden} on the source. */
+    public static final String HIDDEN = "the source does not list groups that the mirror's principal cannot describe,"
+            + " so groups that match this entry of groups.include can be missing";
+    /** The remedy for {@link #HIDDEN}. */
+    public static final String HIDDEN_REMEDY = "grant DESCRIBE on all matching source groups to the mirror's principal,"
+            + " or set groups.include to the group ids and prefixes (such as app-.*) that it can describe";
+
     public GroupList {
         groups = Map.copyOf(groups);
         problems = List.copyOf(problems);
+        hidden = List.copyOf(hidden);
+    }
+
+    /** Returns whether a group that is in scope and not listed is known not to exist. */
+    public boolean isComplete() {
+        return problems.isEmpty() && hidden.isEmpty();
     }
 
     public enum Kind {

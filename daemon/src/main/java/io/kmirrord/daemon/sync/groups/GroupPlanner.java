@@ -116,6 +116,10 @@ final class GroupPlanner {
         skip("coordinator", where, "UNREADABLE", "groups of a coordinator cannot be listed: " + why);
     }
 
+    void hidden(String entry) {
+        skip("groups", entry, "SOURCE_UNAUTHORIZED", GroupList.HIDDEN + "; " + GroupList.HIDDEN_REMEDY);
+    }
+
     private void skip(String kind, String name, String reason, String text) {
         skipped.putIfAbsent(kind + " " + name + " " + reason, new Skipped(kind, name, reason, text));
     }

@@ -219,7 +219,7 @@ record GroupRound(
     /** Returns whether the source has an offset of a group in a partition, or did not answer for it. */
     boolean mayBeAtSource(Pair pair) {
         return committed.failed().containsKey(pair.group())
-                || !source.problems().isEmpty()
+                || !source.isComplete()
                 || committed(pair.group(), pair.partition()) != null;
     }
 
@@ -241,6 +241,7 @@ record GroupRound(
         committed.failed().forEach((group, why) -> planner.unreadable(group, "the source", why));
         present.failed().forEach((group, why) -> planner.unreadable(group, "the destination", why));
         source.problems().forEach(why -> planner.unlisted("the source", why));
+        source.hidden().forEach(planner::hidden);
         local.problems().forEach(why -> planner.unlisted("the destination", why));
     }
 

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
+import io.kmirrord.statemachine.GroupOffset;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -139,8 +140,11 @@ public final class GroupSync implements AutoCloseable {
                 .sum();
         List<Skipped> skipped = new ArrayList<>(done.plan().skipped());
         done.refused()
-                .forEach((group, why) ->
-                        skipped.add(new Skipped("group", GroupPlanner.shown(group), "REFUSED", why.text())));
+                .forEach((group, why) -> skipped.add(new Skipped(
+                        "group",
+                        GroupPlanner.shown(group),
+                        why.hasMembers() ? GroupOffset.Reason.GROUP_ACTIVE.name() : "REFUSED",
+                        why.text())));
         status = new Status(status.committed() + offsets, parts.state().nowMs());
         reports.skipped(done.facts().reports(), skipped);
         return skipped;
@@ -207,9 +211,9 @@ public final class GroupSync implements AutoCloseable {
     private GroupRound read(GroupFacts facts, ClusterGroups source) {
         GroupScope scope = new GroupScope(Objects.requireNonNull(facts.settings()));
         ClusterGroups here = parts.destination();
-        GroupList there = await(source::list);
+        GroupList there = await(() -> source.list(scope));
         GroupOffsets committed = await(() -> source.offsets(GroupRound.atSource(scope, there, memory.groups())));
-        GroupList local = await(here::list);
+        GroupList local = await(() -> here.list(scope));
         GroupOffsets present = await(() -> here.offsets(GroupRound.wanted(facts, scope, committed, local)));
         return new GroupRound(facts, scope, there, committed, local, present);
     }

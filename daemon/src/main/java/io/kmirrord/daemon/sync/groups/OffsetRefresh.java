@@ -87,8 +87,9 @@ final class OffsetRefresh {
             return 0;
         }
         ClusterGroups here = parts.destination();
-        GroupList local = await(here::list);
-        GroupOffsets present = await(() -> here.offsets(StopRound.wanted(new GroupScope(settings), local)));
+        GroupScope scope = new GroupScope(settings);
+        GroupList local = await(() -> here.list(scope));
+        GroupOffsets present = await(() -> here.offsets(StopRound.wanted(scope, local)));
         Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = unchanged(facts, present, which);
         if (commits.isEmpty()) {
             return 0;

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
 /** Offsets that a stop commits before partitions open. Pure. */
 final class StopRound {
@@ -19,10 +18,10 @@ final class StopRound {
     private StopRound() {}
 
     /** Groups whose offsets could lie outside of the log. */
-    static Set<String> wanted(@Nullable GroupScope scope, GroupList local) {
+    static Set<String> wanted(GroupScope scope, GroupList local) {
         Set<String> groups = new HashSet<>();
         local.groups().forEach((group, kind) -> {
-            if (kind == GroupList.Kind.EMPTY && (scope == null || scope.means(group))) {
+            if (kind == GroupList.Kind.EMPTY && scope.means(group)) {
                 groups.add(group);
             }
         });

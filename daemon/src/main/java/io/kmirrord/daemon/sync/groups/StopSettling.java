@@ -175,9 +175,9 @@ public final class StopSettling {
             if (facts.isEmpty()) {
                 return new Found(Map.of(), List.of());
             }
-            GroupList local = await(groups.list());
-            GroupOffsets present =
-                    await(groups.offsets(StopRound.wanted(scope(facts.get().settings()), local)));
+            GroupScope scope = scope(facts.get().settings());
+            GroupList local = await(groups.list(scope));
+            GroupOffsets present = await(groups.offsets(StopRound.wanted(scope, local)));
             LogRanges logs = await(groups.logs(touched(present)));
             return new Found(
                     StopRound.commits(facts.get(), present, logs.ranges()), StopRound.unseen(local, present, logs));
@@ -199,12 +199,12 @@ public final class StopSettling {
         }
     }
 
-    private static @Nullable GroupScope scope(@Nullable GroupSettings settings) {
+    private static GroupScope scope(@Nullable GroupSettings settings) {
         try {
-            return settings == null ? null : new GroupScope(settings);
+            return settings == null ? GroupScope.ALL : new GroupScope(settings);
         } catch (IllegalArgumentException e) {
             // Patterns that nobody can read cannot have been synced by; a stop goes on all the same.
-            return null;
+            return GroupScope.ALL;
         }
     }
 }

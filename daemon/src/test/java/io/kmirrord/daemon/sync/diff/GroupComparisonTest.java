@@ -102,10 +102,10 @@ final class GroupComparisonTest {
     @Test
     void whatOneSideCouldNotTellIsNotComparedAndNamed() {
         GroupReading theirs = new GroupReading(
-                new GroupList(Map.of("g", GroupList.Kind.EMPTY, "h", GroupList.Kind.EMPTY), List.of()),
+                new GroupList(Map.of("g", GroupList.Kind.EMPTY, "h", GroupList.Kind.EMPTY), List.of(), List.of()),
                 new GroupOffsets(Map.of("h", at(1)), Map.of("g", "GroupAuthorizationException")));
         GroupReading ours = new GroupReading(
-                new GroupList(Map.of("g", GroupList.Kind.EMPTY), List.of("coordinator 2 is silent")),
+                new GroupList(Map.of("g", GroupList.Kind.EMPTY), List.of("coordinator 2 is silent"), List.of()),
                 new GroupOffsets(Map.of("g", at(1)), Map.of()));
         Part part = GroupReading.compare(theirs, ours, Map.of(A0, state), Map.of(), true, 1);
         assertThat(part.differences()).isEmpty();
@@ -113,5 +113,20 @@ final class GroupComparisonTest {
         assertThat(part.unread().get(0).text()).contains("g cannot be read", "GroupAuthorizationException");
         assertThat(part.unread().get(0).remedy()).contains("DESCRIBE on the groups", "mirror's principal");
         assertThat(part.unread().get(1).text()).contains("coordinator 2 is silent");
+    }
+
+    @Test
+    void aGroupThatTheSourceMayHideIsUnreadAndNotMissing() {
+        TopicPartition partition = new TopicPartition("hidden", 0);
+        GroupReading source = new GroupReading(
+                new GroupList(Map.of(), List.of(), List.of(".*")), new GroupOffsets(Map.of(), Map.of()));
+        GroupReading here = new GroupReading(
+                new GroupList(Map.of("g", GroupList.Kind.EMPTY), List.of(), List.of()),
+                new GroupOffsets(Map.of("g", Map.of(partition, new CommittedOffset(5, -1, ""))), Map.of()));
+        Part part = GroupReading.compare(source, here, Map.of(partition, StateName.MIRRORING), Map.of(), true, 1_000);
+        assertThat(part.differences()).isEmpty();
+        assertThat(part.unread())
+                .singleElement()
+                .satisfies(one -> assertThat(one.remedy()).contains("groups.include"));
     }
 }

@@ -5,6 +5,7 @@ import static io.kmirrord.daemon.sync.groups.GroupsFixture.A0;
 import static io.kmirrord.daemon.sync.groups.GroupsFixture.MIRROR;
 import static io.kmirrord.daemon.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.kmirrord.daemon.fake.FakeCommits;
 import io.kmirrord.statemachine.view.CutOwed;
@@ -102,11 +103,23 @@ final class GroupProgressTest {
     }
 
     @Test
+    void visibleGroupsAreSyncedWhileOthersMayBeHidden() {
+        site.source.commit("g", A0, at(50, 3));
+        site.source.hide(".*");
+        assertThat(round())
+                .extracting(Skipped::kind, Skipped::name, Skipped::reason)
+                .containsExactly(tuple("groups", ".*", "SOURCE_UNAUTHORIZED"));
+        assertThat(site.here.committed("g", A0)).isEqualTo(at(50, 3));
+        site.source.hide();
+        assertThat(round()).isEmpty();
+    }
+
+    @Test
     void aGroupThatGotMembersBeforeItsCommitKeepsItsPlace() {
         site.source.commit("g", A0, at(50, 3));
         site.here.commit("g", A0, at(90, 1 << 20));
         commits.beforeCommit(() -> site.here.kind("g", GroupList.Kind.ACTIVE));
-        assertThat(round().stream().map(Skipped::reason)).containsExactly("REFUSED");
+        assertThat(round().stream().map(Skipped::reason)).containsExactly("GROUP_ACTIVE");
         site.here.kind("g", GroupList.Kind.EMPTY);
         assertThat(round(sync(site.commits(), 2)).stream().map(Skipped::reason)).containsExactly("LOCAL_AHEAD");
         assertThat(site.here.committed("g", A0)).isEqualTo(at(90, 1 << 20));
