@@ -29,6 +29,8 @@ import io.kmirrord.daemon.sync.groups.ProducerCommits;
 import io.kmirrord.daemon.sync.groups.ShareCommits;
 import io.kmirrord.daemon.sync.groups.StopSettling;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
+import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -81,16 +83,6 @@ final class Coordination implements AutoCloseable {
         StateTopicConfig impatient = config.destination().state().withTimeout(HEARTBEAT_TIMEOUT);
         heartbeats = StateClients.plainWriter(impatient, topic);
         probes = StateClients.plainWriter(impatient, topic);
-        new HeartbeatWriter(
-                        node,
-                        bridge,
-                        topic,
-                        heartbeats,
-                        writer,
-                        new HeartbeatWriter.Self(hello.nodeId(), host(), Version.BUILD.text(), addresses),
-                        config.runtime().heartbeatInterval(),
-                        System::currentTimeMillis)
-                .start();
         admin = Admin.create(config.destination().client());
         drain = new ProducerIdDrain(config.destination().client());
         stateTopic = config.destination().stateTopic();
@@ -123,6 +115,17 @@ final class Coordination implements AutoCloseable {
                 System::currentTimeMillis,
                 System::nanoTime));
         mirrors.start();
+        new HeartbeatWriter(
+                        node,
+                        bridge,
+                        topic,
+                        heartbeats,
+                        writer,
+                        new HeartbeatWriter.Self(hello.nodeId(), host(), Version.BUILD.text(), addresses),
+                        mirrors::coordinated,
+                        config.runtime().heartbeatInterval(),
+                        System::currentTimeMillis)
+                .start();
         StopSettling groupSettling = new StopSettling(
                 GroupType.CONSUMER,
                 topic,
@@ -196,35 +199,46 @@ final class Coordination implements AutoCloseable {
     /** Figures of the mirrors that this daemon coordinates; those of a state topic that is lost stay out. Thread-safe. */
     CompletableFuture<List<DaemonSnapshot.Ownership>> ownership() {
         CoordinatorStatus status = mirrors.status();
-        return topic.read(view -> notSynced(view, status.mirrors()))
+        Map<String, Coordinated> coordinated = mirrors.coordinated();
+        return topic.read(view -> reports(view, coordinated.keySet()))
                 .exceptionally(lost -> Map.of())
-                .thenApply(notSynced -> status.mirrors().stream()
-                        .map(mirror -> ownership(status, mirror, notSynced.getOrDefault(mirror, Map.of())))
+                .thenApply(reports -> coordinated.entrySet().stream()
+                        .filter(mirror -> status.mirrors().contains(mirror.getKey()))
+                        .map(mirror -> ownership(
+                                status,
+                                mirror.getKey(),
+                                mirror.getValue(),
+                                reports.getOrDefault(mirror.getKey(), Map.of())))
                         .toList());
     }
 
-    private static Map<String, Map<String, Integer>> notSynced(StateView view, Set<String> mirrors) {
-        Map<String, Map<String, Integer>> counts = new HashMap<>();
-        mirrors.forEach(mirror -> counts.put(
-                mirror, StateView.counts(view.newestSyncReports(mirror).values())));
-        return counts;
+    private static Map<String, Map<String, RecordValue.SyncReport>> reports(StateView view, Set<String> mirrors) {
+        Map<String, Map<String, RecordValue.SyncReport>> reports = new HashMap<>();
+        mirrors.forEach(mirror -> reports.put(mirror, view.newestSyncReports(mirror)));
+        return reports;
     }
 
     private static DaemonSnapshot.Ownership ownership(
-            CoordinatorStatus status, String mirror, Map<String, Integer> notSynced) {
+            CoordinatorStatus status,
+            String mirror,
+            Coordinated coordinated,
+            Map<String, RecordValue.SyncReport> reports) {
         int unowned = (int) status.unowned().stream()
                 .filter(one -> one.mirror().equals(mirror))
                 .count();
         int expected = status.expected().getOrDefault(mirror, 0);
         GroupSync.Status groups = status.groups().getOrDefault(mirror, new GroupSync.Status(0, -1));
-        long ageMs = groups.lastMs() < 0 ? -1 : Math.max(0, System.currentTimeMillis() - groups.lastMs());
+        long nowMs = System.currentTimeMillis();
+        // Before the first success, the offsets are at least as old as the lease.
+        long ageMs = groups.lastMs() < 0 ? coordinated.leaseAgeMs() : Math.max(0, nowMs - groups.lastMs());
         // A topic that is not created yet counts as one that nobody acts for.
         return new DaemonSnapshot.Ownership(
                 mirror,
                 Math.max(expected, unowned),
                 unowned,
-                notSynced,
-                new DaemonSnapshot.GroupFigures(groups.committed(), ageMs));
+                StateView.counts(reports.values()),
+                new DaemonSnapshot.GroupFigures(groups.committed(), ageMs),
+                DaemonFindings.ofCoordinator(coordinated, reports, nowMs));
     }
 
     @Override

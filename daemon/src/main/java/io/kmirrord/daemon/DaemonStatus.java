@@ -12,6 +12,9 @@ import io.kmirrord.daemon.verify.VerifyFigures;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.protocol.security.ClientCertificate;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.assessment.Evidence;
+import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import java.util.HashMap;
@@ -85,17 +88,18 @@ final class DaemonStatus implements MetricsSource {
     @Override
     public CompletionStage<DaemonSnapshot> snapshot() {
         return actors.get()
-                .thenCompose(this::rows)
+                .thenCompose(this::led)
                 .thenCombine(
                         ownership.get(),
-                        (rows, owned) -> new DaemonSnapshot(
-                                rows,
+                        (led, owned) -> new DaemonSnapshot(
+                                led.rows(),
                                 owned,
                                 new DaemonSnapshot.FetchMemory(network.budget().reservedBytes(), fetchLimit),
                                 pace.status(),
                                 bridge(),
                                 stateTopic(),
-                                certificates()));
+                                certificates(),
+                                led.findings()));
     }
 
     private Map<String, ClientCertificate> certificates() {
@@ -105,17 +109,31 @@ final class DaemonStatus implements MetricsSource {
         return all;
     }
 
-    /** Partitions with what is recorded of their comparisons; of a state topic that is lost nothing is known. */
-    private CompletableFuture<List<PartitionRow>> rows(List<ActorStatus> statuses) {
+    private record Led(List<PartitionRow> rows, Map<String, List<Finding>> findings) {}
+
+    private record Stored(Map<PartitionId, PartitionRow.Verified> verified, Map<String, Evidence> evidence) {
+        static final Stored NONE = new Stored(Map.of(), Map.of());
+
+        static Stored read(StateView view, List<ActorStatus> statuses, long nowMs) {
+            Map<PartitionId, PartitionRow.Verified> verified = VerifyFigures.of(view, ActorStatus.ids(statuses), nowMs);
+            return new Stored(verified, DaemonFindings.evidence(view, statuses, verified, nowMs));
+        }
+    }
+
+    /** Partitions with what is recorded of them; of a state topic that is lost nothing is known. */
+    private CompletableFuture<Led> led(List<ActorStatus> statuses) {
         StateTopic present = topic;
         long nowMs = System.currentTimeMillis();
-        CompletableFuture<Map<PartitionId, PartitionRow.Verified>> verified = present == null
-                ? CompletableFuture.completedFuture(Map.of())
-                : present.read(view -> VerifyFigures.of(view, ActorStatus.ids(statuses), nowMs))
-                        .exceptionally(lost -> Map.of());
-        return verified.thenApply(figures -> statuses.stream()
-                .map(actor -> row(actor, figures.getOrDefault(actor.partition().id(), PartitionRow.Verified.NEVER)))
-                .toList());
+        CompletableFuture<Stored> read = present == null
+                ? CompletableFuture.completedFuture(Stored.NONE)
+                : present.read(view -> Stored.read(view, statuses, nowMs)).exceptionally(lost -> Stored.NONE);
+        return read.thenApply(stored -> new Led(
+                statuses.stream()
+                        .map(actor -> row(
+                                actor,
+                                stored.verified().getOrDefault(actor.partition().id(), PartitionRow.Verified.NEVER)))
+                        .toList(),
+                DaemonFindings.ofPartitions(stored.evidence(), nowMs)));
     }
 
     private static PartitionRow row(ActorStatus actor, PartitionRow.Verified verified) {

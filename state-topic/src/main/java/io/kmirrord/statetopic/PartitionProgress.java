@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.PartitionId;
  * @param bytesAppended by this daemon since it began to mirror the partition
  * @param note what else there is to say; empty if nothing
  * @param atMs wall clock of the daemon
+ * @param confirmation of {@code sourceEnd}
  */
 public record PartitionProgress(
         PartitionId partition,
@@ -30,7 +31,59 @@ public record PartitionProgress(
         long sourceAwaySinceMs,
         long bytesAppended,
         String note,
-        long atMs) {
+        long atMs,
+        Confirmation confirmation) {
+
+    /**
+     * The source's last confirmation of its end offset. Neither a throttled response nor a value that is carried over
+     * from an earlier report is one.
+     *
+     * @param nodeId of the daemon that received it, -1 if unknown
+     * @param atMs wall clock of that daemon, -1 if unknown
+     * @param current whether the daemon keeps receiving confirmations; it writes a new report when that ends
+     */
+    public record Confirmation(int nodeId, long atMs, boolean current) {
+        /** Also stands for reports of releases that did not record confirmations. */
+        public static final Confirmation NONE = new Confirmation(-1, -1, false);
+    }
+
+    /** Creates a report without a confirmation. */
+    public PartitionProgress(
+            PartitionId partition,
+            String topic,
+            int leaderEpoch,
+            long sourceLogStart,
+            long sourceEnd,
+            long localEnd,
+            long localHighWatermark,
+            long lagMs,
+            long sourceAwaySinceMs,
+            long bytesAppended,
+            String note,
+            long atMs) {
+        this(
+                partition,
+                topic,
+                leaderEpoch,
+                sourceLogStart,
+                sourceEnd,
+                localEnd,
+                localHighWatermark,
+                lagMs,
+                sourceAwaySinceMs,
+                bytesAppended,
+                note,
+                atMs,
+                Confirmation.NONE);
+    }
+
+    /** Returns the wall clock at which {@code sourceEnd} was last known to be true. */
+    public long sourceEndAtMs() {
+        if (confirmation.atMs() >= 0) {
+            return confirmation.atMs();
+        }
+        return sourceAwaySinceMs >= 0 ? Math.min(sourceAwaySinceMs, atMs) : atMs;
+    }
 
     /**
      * Returns this, with the offsets and the lag of an earlier report where this one has none: its daemon has not reached the
@@ -51,6 +104,10 @@ public record PartitionProgress(
                         sourceAwaySinceMs,
                         bytesAppended,
                         note,
-                        atMs);
+                        atMs,
+                        new Confirmation(
+                                before.confirmation.nodeId(),
+                                before.sourceEnd < 0 ? -1 : before.sourceEndAtMs(),
+                                false));
     }
 }

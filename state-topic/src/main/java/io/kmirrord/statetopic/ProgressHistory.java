@@ -10,15 +10,19 @@ import org.jspecify.annotations.Nullable;
  * @param first oldest report of the daemon that sent the newest
  * @param recent the oldest of those that are a few minutes old at most; null if there is none
  * @param newest with offsets of earlier reports where it has none itself
+ * @param recentlyWritten whether a report of the last few minutes showed that the source's end offset had grown
  */
 public record ProgressHistory(
-        PartitionProgress first, @Nullable PartitionProgress recent, PartitionProgress newest) {
+        PartitionProgress first,
+        @Nullable PartitionProgress recent,
+        PartitionProgress newest,
+        boolean recentlyWritten) {
     public static final double UNKNOWN = -1;
     private static final long SHORTEST_MS = 1_000;
 
     /** Returns the history that one report makes. */
     public static ProgressHistory of(PartitionProgress report, boolean isRecent) {
-        return new ProgressHistory(report, isRecent ? report : null, report);
+        return new ProgressHistory(report, isRecent ? report : null, report, false);
     }
 
     /**
@@ -28,13 +32,15 @@ public record ProgressHistory(
      */
     public ProgressHistory with(PartitionProgress report, boolean isRecent) {
         if (!isNewer(report, newest)) {
-            return new ProgressHistory(first, recent, newest.after(report));
+            return new ProgressHistory(first, recent, newest.after(report), recentlyWritten);
         }
         var merged = report.after(newest);
+        boolean written =
+                recentlyWritten || (isRecent && newest.sourceEnd() >= 0 && merged.sourceEnd() > newest.sourceEnd());
         if (report.leaderEpoch() != newest.leaderEpoch() || report.bytesAppended() < newest.bytesAppended()) {
-            return of(merged, isRecent);
+            return new ProgressHistory(merged, isRecent ? merged : null, merged, written);
         }
-        return new ProgressHistory(first, recent == null && isRecent ? merged : recent, merged);
+        return new ProgressHistory(first, recent == null && isRecent ? merged : recent, merged, written);
     }
 
     /** By leader epoch, as clocks of hosts differ; daemons of earlier releases report none. */

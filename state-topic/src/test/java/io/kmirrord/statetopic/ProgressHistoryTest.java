@@ -25,6 +25,41 @@ class ProgressHistoryTest {
     }
 
     @Test
+    void aCarriedOverEndOffsetKeepsItsTimeAndIsNotCurrent() {
+        PartitionProgress confirmed = new PartitionProgress(
+                PARTITION,
+                "orders",
+                1,
+                0,
+                90,
+                90,
+                90,
+                0,
+                -1,
+                0,
+                "",
+                5_000,
+                new PartitionProgress.Confirmation(1, 4_000, true));
+        PartitionProgress carried = ProgressHistory.of(confirmed, true)
+                .with(report(2, -1, -1, 0, 6_000), true)
+                .with(report(2, -1, -1, 0, 900_000), true)
+                .newest();
+        assertThat(carried.sourceEnd()).isEqualTo(90);
+        assertThat(carried.sourceEndAtMs()).isEqualTo(4_000);
+        assertThat(carried.confirmation().current()).isFalse();
+    }
+
+    @Test
+    void aSingleRecentWriteIsNoticed() {
+        ProgressHistory idle =
+                ProgressHistory.of(report(1, 10, 10, 0, 0), false).with(report(1, 11, 11, 9, 1_000), false);
+        assertThat(idle.with(report(1, 11, 11, 9, 600_000), true).recentlyWritten())
+                .isFalse();
+        assertThat(idle.with(report(1, 12, 12, 18, 600_000), true).recentlyWritten())
+                .isTrue();
+    }
+
+    @Test
     void anotherDaemonOrARestartBeginsAnew() {
         var before = ProgressHistory.of(report(1, 1_000, 1_000, 100_000, 0), true);
         for (var next :

@@ -25,6 +25,7 @@ final class ArchitectureTest {
                     "io.kmirrord.statemachine.diff",
                     "io.kmirrord.statemachine.verify",
                     "io.kmirrord.statemachine.settings",
+                    "io.kmirrord.statemachine.survey",
                     "java.util.regex",
                     "io.kmirrord.statemachine.view",
                     "java.lang",

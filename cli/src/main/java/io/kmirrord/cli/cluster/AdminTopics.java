@@ -102,9 +102,25 @@ final class AdminTopics implements TopicLookup {
         }
     }
 
+    @Override
+    public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
+        return UnstablePartitions.ends(admin, partitions);
+    }
+
+    @Override
+    public Map<String, Integer> minInSync(Collection<String> topics) {
+        return MinInSync.read(admin, topics);
+    }
+
     private static DestinationTopic facts(TopicDescription topic) {
         var leaders = topic.partitions().stream().map(AdminTopics::leader).toList();
-        return new DestinationTopic(Topics.id(topic.topicId()), leaders);
+        return new DestinationTopic(
+                Topics.id(topic.topicId()),
+                leaders,
+                topic.partitions().stream()
+                        .map(one -> new DestinationTopic.Replicas(
+                                one.isr().size(), one.replicas().size()))
+                        .toList());
     }
 
     private static int leader(TopicPartitionInfo partition) {

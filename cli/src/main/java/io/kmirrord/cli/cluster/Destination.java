@@ -174,6 +174,16 @@ public final class Destination implements AutoCloseable {
         return partitions.isEmpty() ? Map.of() : topics.openTransactions(partitions);
     }
 
+    /** See {@link TopicLookup#ends}. */
+    public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
+        return partitions.isEmpty() ? Map.of() : topics.ends(partitions);
+    }
+
+    /** See {@link TopicLookup#minInSync}. */
+    public Map<String, Integer> minInSync(Collection<String> names) {
+        return names.isEmpty() ? Map.of() : topics.minInSync(names);
+    }
+
     /** See {@link TopicLookup#committedPartitions}. */
     public Optional<Set<TopicPartition>> committedPartitions(String group) {
         return topics.committedPartitions(group);

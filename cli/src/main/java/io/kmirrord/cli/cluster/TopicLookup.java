@@ -37,6 +37,12 @@ public interface TopicLookup extends AutoCloseable {
      */
     Optional<Set<TopicPartition>> committedPartitions(String group);
 
+    /** Returns high watermarks. Partitions whose leader does not respond are left out. Blocks for some seconds at most. */
+    Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions);
+
+    /** Returns {@code min.insync.replicas} by topic. Topics whose configs cannot be read are left out. Blocks for some seconds at most. */
+    Map<String, Integer> minInSync(Collection<String> topics);
+
     @Override
     void close();
 }

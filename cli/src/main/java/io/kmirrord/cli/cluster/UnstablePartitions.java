@@ -36,6 +36,15 @@ final class UnstablePartitions {
         return open;
     }
 
+    /** See {@link TopicLookup#ends}. */
+    static Map<TopicPartition, Long> ends(Admin admin, Collection<TopicPartition> partitions) {
+        ListOffsetsResult response = ask(admin, partitions, IsolationLevel.READ_UNCOMMITTED);
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        partitions.forEach(partition -> ends.put(partition, offset(response, partition)));
+        ends.values().removeIf(end -> end < 0);
+        return ends;
+    }
+
     private static ListOffsetsResult ask(Admin admin, Collection<TopicPartition> partitions, IsolationLevel isolation) {
         return admin.listOffsets(
                 partitions.stream().collect(Collectors.toMap(Function.identity(), partition -> OffsetSpec.latest())),

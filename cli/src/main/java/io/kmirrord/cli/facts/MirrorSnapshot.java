@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param topics newest desired state by topic
  * @param states what is recorded, by topic id and partition
  * @param notSynced the skipped items that the daemons last reported, by subject
+ * @param verifications the recorded comparisons with the source
  */
 public record MirrorSnapshot(
         String mirror,
@@ -30,7 +31,8 @@ public record MirrorSnapshot(
         int revision,
         Map<String, StateView.DesiredTopic> topics,
         Map<UUID, NavigableMap<Integer, Recorded>> states,
-        Map<String, RecordValue.SyncReport> notSynced) {
+        Map<String, RecordValue.SyncReport> notSynced,
+        Map<PartitionId, RecordValue.Verification> verifications) {
 
     /**
      * Reads a mirror off the view.
@@ -60,7 +62,8 @@ public record MirrorSnapshot(
                 view.revision(mirror),
                 view.topics(mirror),
                 Map.copyOf(found),
-                view.newestSyncReports(mirror))));
+                view.newestSyncReports(mirror),
+                view.verifications(mirror))));
         facts.sort(java.util.Comparator.comparing(MirrorSnapshot::mirror));
         return facts;
     }

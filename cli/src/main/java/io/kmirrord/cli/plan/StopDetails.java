@@ -2,15 +2,18 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Loss;
+import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statetopic.ProgressHistory;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,15 +22,18 @@ import org.jspecify.annotations.Nullable;
  * Summary of a stop, for the record of the operation: the states that hold it are gone when the topic is started again. Pure.
  *
  * @param abortedTransactions that were open
- * @param missing records of the source that were never copied, as the daemons last knew it
+ * @param loss offsets of the source that were never replicated, by the daemons' last reports
  * @param positions by topic: {@code partition:LME/LMO+aborted} of each partition that is STOPPED, comma-separated
  */
-public record StopDetails(long abortedTransactions, long missing, Map<String, String> positions) {
+public record StopDetails(long abortedTransactions, Quantity loss, Map<String, String> positions) {
     /** Key of the count among the details of an outcome; the others are names of topics behind {@code stopped.}. */
     public static final String ABORTED = "transactions aborted";
 
     /** Key of the records that were never copied. */
     public static final String MISSING = "records not copied, as last known";
+
+    /** Key of the loss with its certainty, in words. */
+    public static final String LOSS = "loss";
 
     private static final String TOPIC = "stopped.";
 
@@ -35,7 +41,7 @@ public record StopDetails(long abortedTransactions, long missing, Map<String, St
     public static StopDetails of(MirrorSnapshot facts, List<Goal> goals, Map<PartitionId, ProgressHistory> progress) {
         var positions = new TreeMap<String, String>();
         var aborted = 0L;
-        var missing = 0L;
+
         for (var goal : goals) {
             var desired = facts.topics().get(goal.topic());
             if (desired == null || goal.desired() != Desired.STOPPED) {
@@ -44,17 +50,27 @@ public record StopDetails(long abortedTransactions, long missing, Map<String, St
             var stopped = new TreeMap<>(facts.statesOf(desired.topicId()));
             stopped.values().removeIf(state -> !isStopped(state, goal.generation()));
             aborted += stopped.values().stream().mapToLong(StopDetails::aborted).sum();
-            for (var entry : stopped.entrySet()) {
-                var id = new PartitionId(facts.mirror(), Objects.requireNonNull(desired.topicId()), entry.getKey());
-                missing += missing(entry.getValue().position(), progress.get(id));
-            }
+
             positions.put(
                     goal.topic(),
                     stopped.entrySet().stream()
                             .map(entry -> entry.getKey() + ":" + text(entry.getValue()))
                             .collect(Collectors.joining(",")));
         }
-        return new StopDetails(aborted, missing, positions);
+        return new StopDetails(aborted, loss(facts, positions.keySet(), progress), positions);
+    }
+
+    /** Returns what a stop of topics leaves behind, or has left behind. It is never exact: the source is not queried. */
+    public static Quantity loss(MirrorSnapshot facts, Set<String> topics, Map<PartitionId, ProgressHistory> progress) {
+        List<Quantity> parts = Observation.ofReports(facts, progress).evidence(topics::contains).partitions().stream()
+                .map(Loss::of)
+                .toList();
+        return parts.isEmpty() ? new Quantity.Unknown(Observation.NOT_QUERIED) : Quantity.sum(parts, 0);
+    }
+
+    /** Returns the number of offsets that are known to be lost. */
+    public long missing() {
+        return loss.lowerBound();
     }
 
     private static boolean isStopped(Recorded state, long generation) {
@@ -65,12 +81,6 @@ public record StopDetails(long abortedTransactions, long missing, Map<String, St
     private static long aborted(Recorded state) {
         var position = state.position();
         return state.mark() < 0 || position == null || !position.isKnown() ? 0 : state.mark() - position.lmo();
-    }
-
-    private static long missing(@Nullable Position position, @Nullable ProgressHistory history) {
-        return position == null || !position.isKnown() || history == null
-                ? 0
-                : Math.max(0, history.newest().sourceEnd() - position.lmo());
     }
 
     private static String text(Recorded state) {
@@ -85,8 +95,8 @@ public record StopDetails(long abortedTransactions, long missing, Map<String, St
     public Map<String, String> details() {
         var details = new TreeMap<String, String>();
         details.put(ABORTED, Long.toString(abortedTransactions));
-        if (missing > 0) {
-            details.put(MISSING, Long.toString(missing));
+        if (missing() > 0) {
+            details.put(MISSING, Long.toString(missing()));
         }
         positions.forEach((topic, text) -> details.put(TOPIC + topic, text));
         return details;

@@ -5,6 +5,7 @@ import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.statemachine.assessment.FindingCode;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,37 +17,40 @@ import org.jspecify.annotations.Nullable;
  * @param sourceAwaySince in UTC, when the source last answered; null while it answers
  * @param total of all topics
  * @param topics the one that is furthest behind first
+ * @param uncounted findings about topics that the figures may leave out
  */
 public record LagReport(
-        String mirror, String at, @Nullable String sourceAwaySince, TopicLag total, List<TopicLag> topics)
+        String mirror,
+        String at,
+        @Nullable String sourceAwaySince,
+        TopicLag total,
+        List<TopicLag> topics,
+        List<String> uncounted)
         implements Report {
     /** Topics in a table: the rest is behind by less. */
     private static final int SHOWN = 20;
 
     public static LagReport of(MirrorReport mirror, long nowMs) {
-        var live = mirror.topics().stream()
-                .filter(topic -> !topic.desired().equals("STOPPED"))
-                .toList();
         return new LagReport(
                 mirror.mirror(),
                 Durations.utc(nowMs),
                 mirror.sourceAwaySince(),
-                TopicLag.of(
-                        "all",
-                        live.stream()
-                                .flatMap(topic -> topic.partitions().stream())
-                                .toList()),
-                live.stream()
-                        .map(topic -> TopicLag.of(topic.topic(), topic.partitions()))
+                TopicLag.total(mirror),
+                TopicLag.each(mirror).stream()
                         .sorted(Comparator.comparing(
                                 TopicLag::records, Comparator.nullsLast(Comparator.reverseOrder())))
+                        .toList(),
+                mirror.findings().stream()
+                        .filter(finding -> finding.code() == FindingCode.TOPIC_MISSING
+                                || finding.code() == FindingCode.DISCOVERY_STALE)
+                        .map(FindingReport::text)
                         .toList());
     }
 
     @Override
     public String print() {
         if (topics.isEmpty()) {
-            return "mirror " + mirror + " is not replicating any topics";
+            return "mirror " + mirror + " is not replicating any topics" + caveats();
         }
         var table = new TextTable("TOPIC", "RECORDS", "BYTES", "BEHIND", "WRITTEN/S", "COPIED/S", "TREND");
         topics.stream().limit(SHOWN).forEach(lag -> row(table, lag));
@@ -64,7 +68,20 @@ public record LagReport(
                 ? ""
                 : "no response from the source since " + sourceAwaySince + ": the actual lag may be higher"
                         + System.lineSeparator();
-        return away + table + more;
+        return away + table + more + caveats();
+    }
+
+    private String caveats() {
+        StringBuilder text = new StringBuilder();
+        if (total.unconfirmed() > 0 && sourceAwaySince == null) {
+            text.append(System.lineSeparator())
+                    .append("the actual lag may be higher: the end offsets of "
+                            + Plural.of(total.unconfirmed(), "partition") + " are not current; the oldest is from "
+                            + total.asOf());
+        }
+        uncounted.forEach(finding -> text.append(System.lineSeparator())
+                .append("not counted: " + finding + "; run `mirrorctl describe " + mirror + "`"));
+        return text.toString();
     }
 
     private static void row(TextTable table, TopicLag lag) {
@@ -73,7 +90,7 @@ public record LagReport(
                 lag.records() == null ? "-" : lag.records(),
                 Sizes.text(lag.bytes()),
                 Durations.behind(lag.behindMs()),
-                lag.writtenPerSecond() == null ? "-" : lag.writtenPerSecond(),
+                lag.writeRate(),
                 lag.copiedPerSecond() == null ? "-" : lag.copiedPerSecond(),
                 lag.trend());
     }

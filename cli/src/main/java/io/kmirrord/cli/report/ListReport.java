@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.statemachine.assessment.Health;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,14 +20,18 @@ public record ListReport(List<Row> mirrors) implements Report {
      * @param states number of partitions by state
      * @param lagMs of the partition that is furthest behind in time, null if none is known
      * @param sourceAwaySince in UTC, when the source last answered; null while it answers
+     * @param problem the findings in words, a lost source first; empty if there are none
      */
-    public record Row(
+    record Row(
             String mirror,
             int topics,
             String source,
             Map<String, Long> states,
             @Nullable Long lagMs,
-            @Nullable String sourceAwaySince) {}
+            @Nullable String sourceAwaySince,
+            Health health,
+            List<FindingReport> findings,
+            @JsonIgnore String problem) {}
 
     public static ListReport of(List<MirrorReport> mirrors) {
         return new ListReport(mirrors.stream()
@@ -35,7 +41,10 @@ public record ListReport(List<Row> mirrors) implements Report {
                         mirror.source(),
                         mirror.states(),
                         mirror.lagMs(),
-                        mirror.sourceAwaySince()))
+                        mirror.sourceAwaySince(),
+                        mirror.health(),
+                        mirror.findings(),
+                        Verdict.problems(mirror)))
                 .toList());
     }
 
@@ -46,12 +55,7 @@ public record ListReport(List<Row> mirrors) implements Report {
         }
         var table = new TextTable("MIRROR", "TOPICS", "BEHIND", "SOURCE", "STATES", "PROBLEM");
         mirrors.forEach(row -> table.row(
-                row.mirror(),
-                row.topics(),
-                Durations.behind(row.lagMs()),
-                row.source(),
-                states(row),
-                row.sourceAwaySince() == null ? "" : "no response from the source since " + row.sourceAwaySince()));
+                row.mirror(), row.topics(), Durations.behind(row.lagMs()), row.source(), states(row), row.problem()));
         return table.toString();
     }
 

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.kmirrord.cli.cluster.DestinationTopic;
-import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.cli.facts.Observation;
+import io.kmirrord.statemachine.assessment.Assessment;
+import io.kmirrord.statemachine.assessment.Evidence;
+import io.kmirrord.statemachine.assessment.Health;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.ProgressHistory;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param sourceAwaySince in UTC, when the source last answered; null while it answers
  * @param notSynced groups, configs and the like that are not synced, and why; of many some of each reason
  * @param notSyncedCounts all of that by reason
+ * @param assessment of {@code evidence}
  */
 public record MirrorReport(
         String mirror,
@@ -44,23 +48,24 @@ public record MirrorReport(
         @Nullable String sourceAwaySince,
         List<TopicReport> topics,
         List<Skipped> notSynced,
-        Map<String, Integer> notSyncedCounts) {
+        Map<String, Integer> notSyncedCounts,
+        @JsonIgnore Evidence evidence,
+        @JsonIgnore Assessment assessment) {
     /**
      * Puts together what is known.
      *
      * @param wanted which topics
+     * @param evidence about those topics
      */
-    public static MirrorReport of(
-            MirrorSnapshot facts,
-            Map<String, DestinationTopic> topics,
-            Map<PartitionId, ProgressHistory> progress,
-            Heartbeats heartbeats,
-            Predicate<String> wanted) {
+    public static MirrorReport of(Observation seen, Predicate<String> wanted, Evidence evidence) {
+        MirrorSnapshot facts = seen.facts();
         var maxAttempts = maxAttempts(facts.definition().config());
+        Map<String, List<PartitionEvidence>> byTopic =
+                evidence.partitions().stream().collect(Collectors.groupingBy(PartitionEvidence::topic));
         var reports = facts.topics().values().stream()
                 .filter(desired -> wanted.test(desired.topic()))
                 .map(desired ->
-                        TopicReport.of(facts, desired, topics.get(desired.topic()), progress, heartbeats, maxAttempts))
+                        TopicReport.of(seen, desired, byTopic.getOrDefault(desired.topic(), List.of()), maxAttempts))
                 .toList();
         return new MirrorReport(
                 facts.mirror(),
@@ -83,7 +88,22 @@ public record MirrorReport(
                 facts.notSynced().values().stream()
                         .flatMap(report -> report.skipped().stream())
                         .toList(),
-                StateView.counts(facts.notSynced().values()));
+                StateView.counts(facts.notSynced().values()),
+                evidence,
+                Assessment.of(evidence, seen.heartbeats().nowMs()));
+    }
+
+    @JsonProperty
+    Health health() {
+        return assessment.health();
+    }
+
+    /** Returns what rules out "healthy", most urgent first. */
+    @JsonProperty
+    List<FindingReport> findings() {
+        return assessment.findings().stream()
+                .map(finding -> FindingReport.of(finding, this))
+                .toList();
     }
 
     /** Returns what keeps partitions from their desired states. */
@@ -103,11 +123,17 @@ public record MirrorReport(
                         .filter(TopicReport::isFailed)
                         .map(TopicReport::onlyFailed)
                         .toList(),
-                List.of());
+                List.of(),
+                evidence);
     }
 
     /** Returns this with nothing but a topic, or one partition of it such as orders-3, and what is not synced of it. */
     MirrorReport only(String name) {
+        List<PartitionEvidence> named = evidence.partitions().stream()
+                .filter(one -> one.topic().equals(name) || one.name().equals(name))
+                .toList();
+        Evidence narrowed = evidence.only(
+                topic -> named.stream().anyMatch(one -> one.topic().equals(topic)));
         return with(
                 topics.stream()
                         .map(topic -> topic.only(name))
@@ -115,10 +141,11 @@ public record MirrorReport(
                         .toList(),
                 notSynced.stream()
                         .filter(one -> one.name().equals(name) || one.name().startsWith(name + "-"))
-                        .toList());
+                        .toList(),
+                narrowed.with(named, narrowed.coverage()));
     }
 
-    private MirrorReport with(List<TopicReport> some, List<Skipped> skipped) {
+    private MirrorReport with(List<TopicReport> some, List<Skipped> skipped, Evidence about) {
         return new MirrorReport(
                 mirror,
                 revision,
@@ -130,7 +157,9 @@ public record MirrorReport(
                 sourceAwaySince,
                 some,
                 skipped,
-                Map.of());
+                Map.of(),
+                about,
+                about.equals(evidence) ? assessment : Assessment.of(about, 0));
     }
 
     /** Returns the partitions that are not to be stopped yet and have a leader. */

@@ -5,7 +5,12 @@ import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -19,8 +24,14 @@ final class MirrorText {
     /** Lines of one kind that are printed unless all are wanted. */
     private static final int SOME = 5;
 
-    /** Reasons of skipped syncs that only repeat that the source is down. */
-    private static final Set<String> OUTAGE = Set.of("ROUND_FAILED", "SOURCE_UNREACHABLE");
+    /** Findings whose details and remedies are in other sections. */
+    private static final Set<FindingCode> EXPLAINED = EnumSet.of(
+            FindingCode.SOURCE_UNREACHABLE,
+            FindingCode.PARTITION_FAILED,
+            FindingCode.NOT_IN_DESIRED_STATE,
+            FindingCode.TOPIC_MISSING,
+            FindingCode.WRITTEN_AT_SOURCE,
+            FindingCode.NOT_SYNCED);
 
     private final MirrorReport mirror;
     private final boolean all;
@@ -43,6 +54,7 @@ final class MirrorText {
             text.lines.add(text.table());
         }
         text.problems();
+        text.findings();
         text.some(text.gaps());
         text.some(text.held());
         text.notSynced();
@@ -97,6 +109,20 @@ final class MirrorText {
         }
     }
 
+    private void findings() {
+        Set<FindingCode> explained = EnumSet.copyOf(EXPLAINED);
+        for (FindingReport finding : Verdict.shown(mirror)) {
+            if (explained.add(finding.code())) {
+                lines.add("");
+                lines.add(finding.code() + ": "
+                        + (finding.scope().isEmpty()
+                                ? finding.text()
+                                : all ? String.join(", ", finding.scope()) : Texts.some(finding.scope())));
+                lines.add("  what to do: " + finding.remedy());
+            }
+        }
+    }
+
     private void some(List<String> sentences) {
         if (!sentences.isEmpty()) {
             lines.add("");
@@ -138,9 +164,12 @@ final class MirrorText {
     }
 
     private void notSynced() {
-        Set<String> hidden = !all && Verdict.isSourceDown(mirror) ? OUTAGE : Set.of();
+        Set<String> hidden = !all && Verdict.isSourceDown(mirror) ? SkipReasons.OUTAGE : Set.of();
         some(mirror.notSynced().stream()
                 .filter(one -> !hidden.contains(one.reason()))
+                // Only a few are printed: missing topics first, notes last.
+                .sorted(Comparator.comparing((Skipped one) -> !SkipReasons.isProblem(one.reason()))
+                        .thenComparing(one -> !one.kind().equals("topic")))
                 .map(one ->
                         "not synced: " + one.kind() + " " + one.name() + " " + one.text() + " (" + one.reason() + ")")
                 .toList());

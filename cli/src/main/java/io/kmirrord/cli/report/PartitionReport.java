@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.cluster.DestinationTopic;
-import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.facts.Figure;
+import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.facts.Reason;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Loss;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.ProgressHistory;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * @param lastMirrorEpoch from STOPPING on
  * @param lastMirrorOffset from STOPPING on
  * @param markOffset of the mark
+ * @param certainty of {@code lag}
+ * @param asOf in UTC, the time of {@code sourceOffset} and {@code lag}
+ * @param sourceConfirmed whether the source has recently confirmed {@code sourceOffset}
  */
 record PartitionReport(
         int partition,
@@ -59,35 +67,33 @@ record PartitionReport(
         @Nullable Long lastMirrorOffset,
         @Nullable Integer stopEpoch,
         @Nullable Long markOffset,
-        @Nullable FailureReport failure) {
+        @Nullable FailureReport failure,
+        Quantity.Certainty certainty,
+        @Nullable String asOf,
+        boolean sourceConfirmed,
+        @JsonIgnore Rates rates) {
 
     static PartitionReport of(
-            StateView.DesiredTopic desired,
-            int partition,
-            @Nullable Recorded state,
-            @Nullable DestinationTopic topic,
-            @Nullable ProgressHistory history,
-            Heartbeats heartbeats,
-            int maxAttempts) {
+            Observation seen, StateView.DesiredTopic desired, PartitionEvidence evidence, int maxAttempts) {
+        int partition = evidence.partition();
+        Recorded state = seen.facts().statesOf(desired.topicId()).get(partition);
+        ProgressHistory history = seen.history(desired, partition);
         var progress = history == null ? null : history.newest();
         var position = state == null ? null : state.position();
         var gaps = state == null ? Gaps.NONE : state.memory().gaps();
-        var leader = leader(topic, partition);
-        var lag = progress == null || progress.sourceEnd() < 0
-                ? null
-                : Long.valueOf(Math.max(0L, progress.sourceEnd() - gaps.reached(progress.localEnd())));
+        Figure figure = Figure.of(Loss.lag(evidence));
+        Long lag = figure.offsets();
+        Rates rates = Rates.of(history, evidence.source());
         return new PartitionReport(
                 partition,
                 (state == null ? StateName.UNKNOWN : state.state()).name(),
-                progress == null ? null : known(progress.sourceEnd()),
-                progress == null ? null : known(progress.localEnd()),
+                known(evidence.source().offset()),
+                known(evidence.local().end()),
                 lag,
-                lag == null || history == null ? null : bytes(lag, history.bytesPerRecord()),
-                progress == null || progress.lagMs() < 0
-                        ? null
-                        : Long.valueOf(progress.lagMs() + (leader == null ? 0 : heartbeats.silentMs(leader))),
-                history == null ? null : rounded(history.writtenPerSecond()),
-                history == null ? null : rounded(history.copiedPerSecond()),
+                lag == null ? null : bytes(lag, history == null ? ProgressHistory.UNKNOWN : history.bytesPerRecord()),
+                known(evidence.lagMs()),
+                rounded(rates.written()),
+                rounded(rates.copied()),
                 progress == null || progress.sourceAwaySinceMs() < 0
                         ? null
                         : Durations.utc(progress.sourceAwaySinceMs()),
@@ -95,9 +101,9 @@ record PartitionReport(
                 state == null || state.memory().heldSinceMs() == 0
                         ? null
                         : Durations.utc(state.memory().heldSinceMs()),
-                leader,
+                leader(seen.topics().get(desired.topic()), partition),
                 state == null ? null : Durations.utc(state.sinceMs()),
-                Reason.ofPartition(desired, partition, state, topic, heartbeats),
+                evidence.local().obstacle(),
                 progress == null || progress.note().isEmpty() ? null : progress.note(),
                 state == null || state.job().isEmpty() ? null : state.job(),
                 state == null ? null : state.id().generation(),
@@ -106,14 +112,18 @@ record PartitionReport(
                 position == null ? null : known(position.lmo()),
                 state == null || state.stopEpoch() < 0 ? null : Integer.valueOf(state.stopEpoch()),
                 state == null ? null : known(state.mark()),
-                state == null ? null : FailureReport.of(state, maxAttempts));
+                state == null ? null : FailureReport.of(state, maxAttempts),
+                figure.certainty(),
+                figure.asOf(),
+                evidence.source().isCurrent(),
+                rates);
     }
 
     private static @Nullable Long bytes(long records, double bytesPerRecord) {
         return records == 0 ? Long.valueOf(0) : rounded(bytesPerRecord < 0 ? bytesPerRecord : records * bytesPerRecord);
     }
 
-    private static @Nullable Long rounded(double value) {
+    static @Nullable Long rounded(double value) {
         return value < 0 ? null : Math.round(value);
     }
 

@@ -1,18 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +35,11 @@ import org.jspecify.annotations.Nullable;
  * @param transactionsUnknown partitions whose leader did not answer
  * @param blocked partitions that cannot be stopped now, by reason
  * @param groups whose offsets are not those of the source, and why
+ * @param loss the lag and the gaps, in offsets
+ * @param readinessUnknown partitions whose ISR or {@code min.insync.replicas} could not be read
+ * @param missingTopics matching topics that are not replicated, or only in part
+ * @param warnings other findings, and consequences of the operation
+ * @param opened topics that would become writable
  */
 public record PlanReport(
         String verb,
@@ -40,9 +52,26 @@ public record PlanReport(
         Map<String, Long> openTransactions,
         long transactionsUnknown,
         Map<String, List<String>> blocked,
-        List<Skipped> groups)
+        List<Skipped> groups,
+        Figure loss,
+        int readinessUnknown,
+        List<String> missingTopics,
+        List<String> warnings,
+        @JsonIgnore int opened)
         implements Report {
     private static final int GROUPS_SHOWN = 10;
+
+    private static final String EXACTLY_ONCE =
+            "exactly-once applications, including Kafka Streams, can have wrong state after a failover, without any error; keep them stopped until you have rebuilt it: /usr/share/doc/kmirrord/runbooks/failover.md#recover-exactly-once-applications";
+
+    /** Findings that affect the result and have no line of their own. */
+    private static final Set<FindingCode> WARNINGS = EnumSet.of(
+            FindingCode.PARTITION_FAILED,
+            FindingCode.REPLICA_DIFFERS,
+            FindingCode.PAUSED,
+            FindingCode.DISCOVERY_STALE,
+            FindingCode.SYNC_STALE,
+            FindingCode.NOT_SYNCED);
 
     /**
      * Reads it off what is known of a mirror.
@@ -58,17 +87,27 @@ public record PlanReport(
         var live = mirror.topics().stream()
                 .filter(topic -> !topic.desired().equals("STOPPED"))
                 .toList();
+        Set<String> underMinIsr = Set.copyOf(scope(mirror, FindingCode.UNDER_MIN_ISR));
         var blocked = new TreeMap<String, List<String>>();
         for (var topic : live) {
             for (var row : topic.partitions()) {
                 var leader = row.leader();
                 var reason = leader == null ? "has no leader" : heartbeats.problem(leader);
+                if (reason.isEmpty() && underMinIsr.contains(topic.topic() + "-" + row.partition())) {
+                    reason = "has fewer in-sync replicas than min.insync.replicas";
+                }
                 if (!reason.isEmpty()) {
                     blocked.computeIfAbsent(reason, name -> new ArrayList<>())
                             .add(topic.topic() + "-" + row.partition());
                 }
             }
         }
+        live.stream()
+                .filter(topic -> topic.partitions().isEmpty())
+                .forEach(topic -> blocked.computeIfAbsent(
+                                topic.reason().isEmpty() ? "cannot be described" : topic.reason(),
+                                name -> new ArrayList<>())
+                        .add(topic.topic()));
         var transactions = new TreeMap<String, Long>();
         open.forEach((partition, offset) -> transactions.put(partition.toString(), offset));
         transactions.values().removeIf(offset -> offset < 0);
@@ -80,16 +119,33 @@ public record PlanReport(
                 mirror.sourceClusterId(),
                 destinationClusterId,
                 mirror.sourceAwaySince(),
-                TopicLag.of("all", partitions),
-                live.stream()
-                        .map(topic -> TopicLag.of(topic.topic(), topic.partitions()))
-                        .toList(),
+                TopicLag.total(mirror),
+                TopicLag.each(mirror),
                 transactions,
                 partitions.size() - open.size(),
                 blocked,
                 mirror.notSynced().stream()
                         .filter(one -> one.kind().equals("group"))
-                        .toList());
+                        .toList(),
+                Figure.of(mirror.assessment().loss()),
+                (int) mirror.evidence().partitions().stream()
+                        .filter(one -> one.isActive() && one.local().isMinIsrUnknown())
+                        .count(),
+                scope(mirror, FindingCode.TOPIC_MISSING),
+                Stream.concat(
+                                mirror.findings().stream()
+                                        .filter(finding -> WARNINGS.contains(finding.code()))
+                                        .map(FindingReport::text),
+                                verb.equals("failover") ? Stream.of(EXACTLY_ONCE) : Stream.empty())
+                        .toList(),
+                live.size());
+    }
+
+    private static List<String> scope(MirrorReport mirror, FindingCode code) {
+        return mirror.assessment().findings().stream()
+                .filter(finding -> finding.code() == code)
+                .flatMap(finding -> finding.scope().stream())
+                .toList();
     }
 
     @Override
@@ -98,17 +154,23 @@ public record PlanReport(
             return verb + " " + mirror + " would change nothing: the mirror has no active topics";
         }
         var lines = new ArrayList<String>();
-        lines.add(verb + " " + mirror + " would make " + Plural.of(topics.size(), "topic") + " from cluster "
+        lines.add(verb + " " + mirror + " would make " + Plural.of(opened, "topic") + " from cluster "
                 + (sourceClusterId == null ? "(unknown)" : sourceClusterId) + " writable in cluster "
                 + destinationClusterId);
         lines.add("");
         lines.add(missing());
+        if (loss.reason() != null) {
+            lines.add((loss.offsets() == null ? "reason: " : "there may be more: ") + loss.reason());
+        }
+        if (loss.offsets() != null && !loss.offsets().equals(total.records())) {
+            lines.add("including gaps, the loss is " + loss.text());
+        }
+        if (!missingTopics.isEmpty()) {
+            lines.add("matching topics that are not replicated, or only in part: " + Texts.some(missingTopics));
+        }
         lines.add(written());
         lines.add(transactions());
-        lines.add(
-                blocked.isEmpty()
-                        ? "every known partition has a leader and a running daemon"
-                        : "blocked partitions; they become writable automatically once the cause is resolved:");
+        lines.add(readiness());
         blocked.forEach((reason, names) -> lines.add("  " + reason + ": " + Texts.some(names)));
         if (!groups.isEmpty()) {
             lines.add("consumer groups whose offsets are not synced:");
@@ -121,30 +183,49 @@ public record PlanReport(
                         + " --all`");
             }
         }
-        lines.add("");
-        lines.add(table());
+        warnings.forEach(warning -> lines.add("warning: " + warning));
+        String table = table();
+        if (!table.isEmpty()) {
+            lines.add("");
+            lines.add(table);
+        }
         return String.join(System.lineSeparator(), lines);
     }
 
     private String missing() {
         var records = total.records();
         if (records == null) {
-            return "the number of unreplicated records is unknown";
+            return "the number of records that are not replicated is unknown";
         }
-        var amount = "last reported lag: " + Plural.of(records, "record") + " not replicated ("
-                + (total.bytes() == null ? "" : "about " + Sizes.text(total.bytes()) + ", ")
-                + Durations.behind(total.behindMs()) + " behind)"
+        boolean exact = total.certainty() == Quantity.Certainty.EXACT;
+        List<String> details = new ArrayList<>();
+        if (records > 0 && total.bytes() != null) {
+            details.add("about " + Sizes.text(total.bytes()));
+        }
+        if (total.behindMs() != null && total.behindMs() > 0) {
+            details.add(Durations.text(total.behindMs()) + " behind");
+        }
+        var amount = (exact ? "" : "at least ") + Plural.of(records, "record") + " not replicated"
+                + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")")
+                + (exact ? ", as read from the source at " : " as of ") + total.asOf()
                 + (total.unknown() == 0 ? "" : ", unknown for " + Plural.of(total.unknown(), "partition"));
-        if (sourceAwaySince != null) {
-            return amount + "; the source has not responded since " + sourceAwaySince + " and may have more";
-        }
         if (records == 0) {
             return amount;
         }
         return amount
                 + (verb.equals("promote")
-                        ? "; promote would wait for replication"
+                        ? "; promote would not stop the mirror while records are missing"
                         : "; unreplicated records would be lost");
+    }
+
+    private String readiness() {
+        if (!blocked.isEmpty()) {
+            return "blocked partitions; they become writable automatically once the cause is resolved:";
+        }
+        return readinessUnknown == 0
+                ? "every partition has a leader, a running daemon and enough in-sync replicas"
+                : "every partition has a leader and a running daemon; min.insync.replicas could not be checked for "
+                        + Plural.of(readinessUnknown, "partition");
     }
 
     private String transactions() {
@@ -155,17 +236,17 @@ public record PlanReport(
     }
 
     private String written() {
-        if (total.writtenPerSecond() == null) {
-            return "the recent write rate on the source is unknown";
-        }
         Collection<String> busy = topics.stream()
-                .filter(topic -> topic.writtenPerSecond() != null && topic.writtenPerSecond() > 0)
-                .map(topic -> topic.topic() + " (" + topic.writtenPerSecond() + "/s)")
+                .filter(topic -> topic.written() || (topic.writtenPerSecond() != null && topic.writtenPerSecond() > 0))
+                .map(topic ->
+                        topic.topic() + (topic.writtenPerSecond() == null ? "" : " (" + topic.writeRate() + "/s)"))
                 .toList();
-        return busy.isEmpty()
-                ? "the write rates reported for the source in the last few minutes round to 0 records/s; producers may still be running"
-                : "producers wrote to the source in the last few minutes; stop them first if possible: "
-                        + Texts.some(busy);
+        if (!busy.isEmpty()) {
+            return "producers recently wrote to the source; stop them first if possible: " + Texts.some(busy);
+        }
+        return topics.stream().anyMatch(topic -> topic.writtenPerSecond() == null)
+                ? "the recent write rate on the source is unknown"
+                : "the daemons saw no writes to the source in the last few minutes; producers may still be running";
     }
 
     private String table() {
@@ -177,7 +258,7 @@ public record PlanReport(
                         topic.records() == null ? "-" : topic.records(),
                         Sizes.text(topic.bytes()),
                         Durations.behind(topic.behindMs()),
-                        topic.writtenPerSecond() == null ? "-" : topic.writtenPerSecond()));
-        return table.isEmpty() ? "no topic had lag in the last reports" : table.toString();
+                        topic.writeRate()));
+        return table.isEmpty() ? "" : table.toString();
     }
 }

@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.io.Durations;
-import java.util.Collection;
+import io.kmirrord.statemachine.assessment.Evidence;
+import io.kmirrord.statemachine.assessment.Quantity;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param behindMs of the partition that is furthest behind in time
  * @param writtenPerSecond records at the source in the last minutes
  * @param copiedPerSecond the same here
+ * @param certainty of {@code records}
+ * @param asOf in UTC, the time of {@code records}
+ * @param reason why {@code records} is not exact
+ * @param unconfirmed partitions whose end offset the source has not confirmed recently
+ * @param written whether a recent write to the source was seen, however low the rate
  */
 record TopicLag(
         String topic,
@@ -25,35 +36,90 @@ record TopicLag(
         @Nullable Long bytes,
         @Nullable Long behindMs,
         @Nullable Long writtenPerSecond,
-        @Nullable Long copiedPerSecond) {
+        @Nullable Long copiedPerSecond,
+        Quantity.Certainty certainty,
+        @Nullable String asOf,
+        @Nullable String reason,
+        long unconfirmed,
+        boolean written) {
 
-    static TopicLag of(String topic, Collection<PartitionReport> partitions) {
+    /** Returns the lag of all topics that are not stopped. */
+    static TopicLag total(MirrorReport mirror) {
+        List<PartitionReport> partitions = mirror.topics().stream()
+                .filter(topic -> !topic.desired().equals("STOPPED"))
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
+        return of(
+                "all",
+                mirror.assessment().lag(),
+                partitions,
+                !mirror.evidence().unmirrored().isEmpty());
+    }
+
+    /** Returns the lag of each topic that is not stopped, by name, including matching topics that are not mirrored. */
+    static List<TopicLag> each(MirrorReport mirror) {
+        Map<String, List<PartitionReport>> partitions = new HashMap<>();
+        mirror.topics().forEach(topic -> partitions.put(topic.topic(), topic.partitions()));
+        Set<String> unmirrored = mirror.evidence().unmirrored().stream()
+                .map(Evidence.Unmirrored::topic)
+                .collect(Collectors.toSet());
+        return mirror.assessment().lagByTopic().entrySet().stream()
+                .map(lag -> of(
+                        lag.getKey(),
+                        lag.getValue(),
+                        partitions.getOrDefault(lag.getKey(), List.of()),
+                        unmirrored.contains(lag.getKey())))
+                .toList();
+    }
+
+    private static TopicLag of(String topic, Quantity lag, List<PartitionReport> partitions, boolean unmirrored) {
+        Figure figure = Figure.of(lag);
+        Rates rates = Rates.sum(partitions.stream().map(PartitionReport::rates).toList());
         return new TopicLag(
                 topic,
                 partitions.stream().filter(row -> row.lag() == null).count(),
-                sum(partitions, PartitionReport::lag),
-                sum(partitions, PartitionReport::lagBytes),
+                figure.offsets(),
+                unmirrored || figure.offsets() == null ? null : bytes(partitions),
                 partitions.stream()
                         .map(PartitionReport::lagMs)
                         .filter(Objects::nonNull)
                         .max(Long::compare)
                         .orElse(null),
-                sum(partitions, PartitionReport::writtenPerSecond),
-                sum(partitions, PartitionReport::copiedPerSecond));
+                PartitionReport.rounded(rates.written()),
+                PartitionReport.rounded(rates.copied()),
+                figure.certainty(),
+                figure.asOf(),
+                figure.reason(),
+                partitions.stream()
+                        .filter(row -> row.lag() != null && !row.sourceConfirmed())
+                        .count(),
+                rates.grew());
     }
 
-    private static @Nullable Long sum(
-            Collection<PartitionReport> partitions, Function<PartitionReport, @Nullable Long> figure) {
-        return partitions.stream()
-                .map(figure)
-                .filter(Objects::nonNull)
-                .reduce(Long::sum)
-                .orElse(null);
+    /** Returns null unless the size of every counted record is known: a partial sum would understate it. */
+    private static @Nullable Long bytes(List<PartitionReport> partitions) {
+        long sum = 0;
+        for (PartitionReport row : partitions) {
+            Long bytes = row.lagBytes();
+            if (bytes == null && row.lag() != null) {
+                return null;
+            }
+            sum += bytes == null ? 0 : bytes;
+        }
+        return sum;
+    }
+
+    /** Returns the write rate for a table; it is never 0 if a write was seen. */
+    String writeRate() {
+        if (writtenPerSecond == null) {
+            return "-";
+        }
+        return writtenPerSecond == 0 && written ? "<1" : writtenPerSecond.toString();
     }
 
     /** Returns when the copy will have everything if both sides go on as in the last minutes. */
     String trend() {
-        if (records == null) {
+        if (records == null || unconfirmed > 0 || (records == 0 && unknown > 0)) {
             return "-";
         }
         if (records == 0) {

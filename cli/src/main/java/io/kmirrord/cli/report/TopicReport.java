@@ -3,17 +3,13 @@ package io.kmirrord.cli.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kmirrord.cli.cluster.DestinationTopic;
-import io.kmirrord.cli.facts.Heartbeats;
-import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.facts.Reason;
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.ProgressHistory;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,25 +31,15 @@ record TopicReport(
         String reason,
         List<PartitionReport> partitions) {
 
+    /** @param evidence of the topic's partitions, in order */
     static TopicReport of(
-            MirrorSnapshot facts,
-            StateView.DesiredTopic desired,
-            @Nullable DestinationTopic topic,
-            Map<PartitionId, ProgressHistory> progress,
-            Heartbeats heartbeats,
-            int maxAttempts) {
-        var states = facts.statesOf(desired.topicId());
-        var count = Math.max(topic == null ? 0 : topic.leaders().size(), states.isEmpty() ? 0 : states.lastKey() + 1);
+            Observation seen, StateView.DesiredTopic desired, List<PartitionEvidence> evidence, int maxAttempts) {
+        var states = seen.facts().statesOf(desired.topicId());
+        DestinationTopic topic = seen.topics().get(desired.topic());
         var id = desired.topicId();
-        var partitions = IntStream.range(0, count)
-                .mapToObj(partition -> PartitionReport.of(
-                        desired,
-                        partition,
-                        states.get(partition),
-                        topic,
-                        id == null ? null : progress.get(new PartitionId(facts.mirror(), id, partition)),
-                        heartbeats,
-                        maxAttempts))
+        var partitions = evidence.stream()
+                .filter(one -> one.partition() != PartitionEvidence.WHOLE_TOPIC)
+                .map(one -> PartitionReport.of(seen, desired, one, maxAttempts))
                 .toList();
         return new TopicReport(
                 desired.topic(),

@@ -3,74 +3,56 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Plural;
-import io.kmirrord.statemachine.decision.FailureCode;
-import java.util.ArrayList;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.Health;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Judges a mirror in one sentence. Pure. */
+/** Puts the assessment of a mirror into one sentence. Pure. */
 final class Verdict {
-    /** A copy that is behind for longer needs somebody's attention. */
-    private static final long BEHIND_MS = 60_000;
 
     private Verdict() {}
 
     /** Returns the sentence: healthy, or everything that is wrong. */
     static String of(MirrorReport mirror) {
         var name = "mirror " + mirror.mirror();
-        if (mirror.topics().isEmpty()) {
+        if (isEmpty(mirror)) {
             return name + " has no topics to show";
         }
-        var wrong = wrong(mirror);
-        return wrong.isEmpty()
-                ? name + " is healthy: " + counts(mirror) + behind(mirror)
-                : name + " needs attention: " + String.join("; ", wrong) + hint(mirror);
+        return switch (mirror.health()) {
+            case HEALTHY -> name + " is healthy: " + counts(mirror) + behind(mirror);
+            case UNKNOWN -> "the health of " + name + " is unknown: " + problems(mirror);
+            case WARNING, CRITICAL -> name + " needs attention: " + problems(mirror) + hint(mirror);
+        };
     }
 
-    /** Returns whether a daemon gets no response from the source, or every active partition failed for that reason. */
+    /** Returns the findings as clauses; empty if there are none. A lost source comes first. */
+    static String problems(MirrorReport mirror) {
+        return shown(mirror).stream().map(FindingReport::text).collect(Collectors.joining("; "));
+    }
+
+    /** Returns the findings for text output. Missing evidence is left out next to known problems, which usually cause it. */
+    static List<FindingReport> shown(MirrorReport mirror) {
+        boolean known = mirror.health() != Health.UNKNOWN;
+        return isEmpty(mirror)
+                ? List.of()
+                : mirror.findings().stream()
+                        .filter(finding -> !known || finding.severity() != Health.UNKNOWN)
+                        .toList();
+    }
+
+    private static boolean isEmpty(MirrorReport mirror) {
+        return mirror.health() == Health.UNKNOWN
+                ? mirror.evidence().partitions().isEmpty()
+                : mirror.health() == Health.HEALTHY && mirror.topics().isEmpty();
+    }
+
     static boolean isSourceDown(MirrorReport mirror) {
-        List<PartitionReport> active = mirror.topics().stream()
-                .filter(topic -> !topic.desired().equals("STOPPED"))
-                .flatMap(topic -> topic.partitions().stream())
-                .toList();
-        return !active.isEmpty()
-                && (mirror.sourceAwaySince() != null
-                        || active.stream()
-                                .map(PartitionReport::failure)
-                                .allMatch(failure -> failure != null
-                                        && failure.code().equals(FailureCode.SOURCE_UNREACHABLE.name())));
+        return mirror.assessment().has(FindingCode.SOURCE_UNREACHABLE);
     }
 
     private static String hint(MirrorReport mirror) {
-        return isSourceDown(mirror)
-                ? "; to preview a failover, run `mirrorctl plan failover " + mirror.mirror() + "`"
-                : "";
-    }
-
-    private static List<String> wrong(MirrorReport mirror) {
-        var wrong = new ArrayList<String>();
-        if (mirror.sourceAwaySince() != null) {
-            wrong.add("no response from the source since " + mirror.sourceAwaySince());
-        } else if (isSourceDown(mirror)) {
-            wrong.add("the source is unreachable for the listed partitions");
-        }
-        var all = mirror.states().values().stream().mapToLong(Long::longValue).sum();
-        var failed = mirror.states().getOrDefault("FAILED", 0L);
-        if (failed > 0) {
-            wrong.add(failed + " of " + Plural.of(all, "partition") + " FAILED");
-        }
-        var others = mirror.problems().stream()
-                        .mapToLong(problem -> problem.partitions().size())
-                        .sum()
-                - failed;
-        if (others > 0) {
-            wrong.add(others + " of " + Plural.of(all, "partition") + " not in the desired state");
-        }
-        var lagMs = mirror.lagMs();
-        if (lagMs != null && lagMs >= BEHIND_MS) {
-            wrong.add("replication lag " + Durations.text(lagMs));
-        }
-        return wrong;
+        return isSourceDown(mirror) ? "; " + FindingCode.SOURCE_UNREACHABLE.remedy(mirror.mirror()) : "";
     }
 
     private static String counts(MirrorReport mirror) {

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
@@ -121,6 +122,12 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
             var stopped =
                     destination.read(view -> StopDetails.of(MirrorSnapshot.of(view, mirror), plan.goals(), progress));
             recorded.putAll(stopped.details());
+            // A promote compares with the source, and reports its own result.
+            if (!name.equals("promote")) {
+                String loss = Figure.of(stopped.loss()).text();
+                shown.put(StopDetails.LOSS, loss);
+                recorded.put(StopDetails.LOSS, loss);
+            }
             if (stopped.missing() > 0) {
                 shown.put(StopDetails.MISSING, Long.toString(stopped.missing()));
             }

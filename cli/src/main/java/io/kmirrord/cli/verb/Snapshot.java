@@ -4,11 +4,15 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Puts together what is known of mirrors at one moment. Stateless. */
 final class Snapshot {
@@ -17,15 +21,33 @@ final class Snapshot {
     /** @param mirror empty: all */
     static List<MirrorReport> of(
             Destination destination, Optional<String> mirror, TopicPatterns patterns, Heartbeats heartbeats) {
+        return observe(destination, mirror, patterns, heartbeats).stream()
+                .map(seen -> MirrorReport.of(seen, wanted(patterns), seen.evidence(wanted(patterns))))
+                .toList();
+    }
+
+    static Predicate<String> wanted(TopicPatterns patterns) {
+        return name -> patterns.isEmpty() || patterns.matches(name);
+    }
+
+    /** @param mirror empty: all */
+    static List<Observation> observe(
+            Destination destination, Optional<String> mirror, TopicPatterns patterns, Heartbeats heartbeats) {
         var facts = destination.readToEnd(
                 view -> MirrorSnapshot.of(view, mirror.map(List::of).orElseGet(view::mirrors)));
         var names = new TreeSet<String>();
         facts.forEach(each -> names.addAll(each.topics().keySet()));
-        names.removeIf(name -> !patterns.isEmpty() && !patterns.matches(name));
+        names.removeIf(wanted(patterns).negate());
         var topics = destination.topics(names);
+        // With every replica in sync, no setting can put a partition below its minimum.
+        Map<String, Integer> minInSync = destination.minInSync(topics.entrySet().stream()
+                .filter(topic -> topic.getValue().isUnderReplicated())
+                .map(Map.Entry::getKey)
+                .toList());
+        Set<Integer> brokers = names.isEmpty() ? Set.of() : destination.brokers();
         var progress = destination.progress(mirror.orElse(null));
         return facts.stream()
-                .map(each -> MirrorReport.of(each, topics, progress, heartbeats, names::contains))
+                .map(each -> new Observation(each, progress, heartbeats, topics, minInSync, brokers))
                 .toList();
     }
 }

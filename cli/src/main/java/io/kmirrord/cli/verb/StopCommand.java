@@ -2,16 +2,15 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.facts.Figure;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.PartitionProgress;
-import io.kmirrord.statetopic.ProgressHistory;
-import java.util.Collection;
 import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
@@ -52,23 +51,12 @@ class StopCommand extends DesiredStateCommand {
                 "stops replication of " + Plural.of(names.size(), "topic and makes it", "topics and makes them")
                         + " writable on the destination: "
                         + Texts.some(names) + "; "
-                        + loss(destination.progressAtHand(mirror).values(), Set.copyOf(names)));
+                        + "loss: " + loss(destination, Set.copyOf(names)).text());
     }
 
-    /** Returns what the daemons last reported of records of the source that would be left behind. */
-    private static String loss(Collection<ProgressHistory> reports, Set<String> topics) {
-        var known = reports.stream()
-                .map(ProgressHistory::newest)
-                .filter(report -> topics.contains(report.topic()) && report.sourceEnd() >= 0)
-                .toList();
-        if (known.isEmpty()) {
-            return "the number of records that have not been replicated is unknown";
-        }
-        var records = known.stream()
-                .mapToLong(report -> Math.max(0, report.sourceEnd() - report.localEnd()))
-                .sum();
-        var oldestMs = known.stream().mapToLong(PartitionProgress::atMs).min().orElse(0);
-        return Plural.of(records, "record has", "records have") + " not been replicated, as last reported for "
-                + Plural.of(known.size(), "partition") + " at " + Durations.utc(oldestMs);
+    /** Uses only the daemons' last reports: a failover waits neither for the source nor for a coordinator. */
+    private Figure loss(Destination destination, Set<String> topics) {
+        MirrorSnapshot facts = destination.read(view -> MirrorSnapshot.of(view, mirror));
+        return Figure.of(StopDetails.loss(facts, topics, destination.progressAtHand(mirror)));
     }
 }

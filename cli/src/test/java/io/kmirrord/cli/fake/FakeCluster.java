@@ -53,6 +53,10 @@ public final class FakeCluster {
     /** Groups whose offsets cannot be read. */
     public Set<String> deniedGroups = Set.of();
 
+    /** High watermarks; a partition without one does not respond. */
+    public final Map<TopicPartition, Long> ends = new HashMap<>();
+    /** The topics whose configs can be read. */
+    public final Map<String, Integer> minInSync = new HashMap<>();
     /** That are up. */
     public Set<Integer> brokers = Set.of(1, 2);
 
@@ -156,6 +160,20 @@ public final class FakeCluster {
         }
 
         @Override
+        public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
+            Map<TopicPartition, Long> found = new HashMap<>(ends);
+            found.keySet().retainAll(partitions);
+            return found;
+        }
+
+        @Override
+        public Map<String, Integer> minInSync(Collection<String> names) {
+            Map<String, Integer> found = new HashMap<>(minInSync);
+            found.keySet().retainAll(names);
+            return found;
+        }
+
+        @Override
         public Optional<Set<TopicPartition>> committedPartitions(String group) {
             return deniedGroups.contains(group) ? Optional.empty() : Optional.of(groups.getOrDefault(group, Set.of()));
         }
@@ -170,7 +188,7 @@ public final class FakeCluster {
             var histories = new HashMap<PartitionId, ProgressHistory>();
             progress.forEach((partition, newest) -> {
                 var first = earlier.getOrDefault(partition, newest);
-                histories.put(partition, new ProgressHistory(first, first, newest));
+                histories.put(partition, ProgressHistory.of(first, true).with(newest, true));
             });
             return CompletableFuture.completedFuture(histories);
         }

@@ -15,12 +15,14 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -163,13 +165,32 @@ public final class Samples {
                         "host-" + node,
                         node == 1 ? "0.2.0+0123456789ab" : "0.1.0",
                         true,
-                        FakeCluster.NOW_MS - ageMs));
+                        FakeCluster.NOW_MS - ageMs,
+                        "",
+                        null,
+                        List.of(),
+                        node == 1 ? Map.of("west", coordinated(2_000)) : Map.of()));
+    }
+
+    /** A coordinator whose last successful group sync has an age, and whose discovery is current. */
+    public static Coordinated coordinated(long groupsAgeMs) {
+        return new Coordinated(
+                3_600_000,
+                Map.of(
+                        Coordinated.DISCOVERY,
+                        new Coordinated.Round(5_000, 30_000),
+                        "groups",
+                        new Coordinated.Round(groupsAgeMs, 10_000)));
     }
 
     public static DestinationTopic facts(String topic, Integer... leaders) {
-        return new DestinationTopic(id(topic), Arrays.asList(leaders));
+        return new DestinationTopic(
+                id(topic),
+                Arrays.asList(leaders),
+                Collections.nCopies(leaders.length, new DestinationTopic.Replicas(3, 3)));
     }
 
+    /** A current report of the daemon on node {@code partition + 1}. */
     public static PartitionProgress progress(String mirror, String topic, int partition, long source, long local) {
         return new PartitionProgress(
                 new PartitionId(mirror, id(topic), partition),
@@ -183,6 +204,7 @@ public final class Samples {
                 -1,
                 4096,
                 "",
-                FakeCluster.NOW_MS - 1_000);
+                FakeCluster.NOW_MS - 1_000,
+                new PartitionProgress.Confirmation(partition + 1, FakeCluster.NOW_MS - 1_000, source >= 0));
     }
 }

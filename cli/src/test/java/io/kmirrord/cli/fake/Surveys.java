@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** A coordinator of this release on node 1 of a {@link FakeCluster}. */
@@ -30,7 +31,8 @@ public final class Surveys {
                         FakeCluster.NOW_MS - 2_000,
                         "",
                         null,
-                        DaemonRequest.CoordinatorRequest.types())));
+                        DaemonRequest.CoordinatorRequest.types(),
+                        Map.of("west", Samples.coordinated(2_000)))));
     }
 
     /** Responds to every request for source offsets with a survey. Replaces the cluster's reaction. */

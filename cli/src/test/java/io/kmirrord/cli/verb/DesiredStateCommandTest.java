@@ -32,7 +32,8 @@ final class DesiredStateCommandTest {
         var run = cluster.run("stop", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .isEqualToIgnoringNewLines("stop west: all 3 partitions are done  transactions aborted: 3");
+                .isEqualToIgnoringNewLines(
+                        "stop west: all 3 partitions are done  loss: unknown  transactions aborted: 3");
         assertThat(run.err()).as("the result is not repeated as progress").doesNotContain("3 of 3");
         assertThat(cluster.state.written().get(1))
                 .isEqualTo(new StateRecord(

@@ -87,7 +87,8 @@ final class DiagnosisTest {
 
     @Test
     void describeSuggestsNoFailoverWhileTheSourceIsUpOrAfterOne() {
-        assertThat(out("describe west")).contains("healthy").doesNotContain(PLAN);
+        VerbFixture.caughtUp(cluster);
+        assertThat(out("describe west")).contains("is healthy").doesNotContain(PLAN);
 
         sourceGoesDown();
         VerbFixture.obey(cluster, StateName.STOPPED);

@@ -32,7 +32,8 @@ final class FailoverCommandTest {
         var run = cluster.run("failover", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .isEqualToIgnoringNewLines("failover west: all 3 partitions are done  transactions aborted: 3");
+                .isEqualToIgnoringNewLines(
+                        "failover west: all 3 partitions are done  loss: unknown  transactions aborted: 3");
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .hasSize(2)
                 .allMatch(desired -> desired.desired() == Desired.STOPPED);
@@ -74,7 +75,8 @@ final class FailoverCommandTest {
         cluster.type("orders");
         var asked = cluster.run("failover", "west");
         assertThat(asked.err())
-                .contains("makes them writable on the destination: orders, users; 200 records have not been replicated")
+                .contains(
+                        "makes them writable on the destination: orders, users; loss: at least 200 records, as of 2026-12-01T11:59:59Z")
                 .contains("Type the mirror's name to continue: ");
         refused(cluster, asked, CliError.NOT_AGREED, "not its name");
         cluster.type(null);

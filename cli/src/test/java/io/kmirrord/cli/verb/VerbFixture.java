@@ -38,6 +38,15 @@ final class VerbFixture {
         return cluster;
     }
 
+    /** Lets the daemons report that every partition is caught up at offset 100. */
+    static void caughtUp(FakeCluster cluster) {
+        List.of(
+                        Samples.progress(MIRROR, "orders", 0, 100, 100),
+                        Samples.progress(MIRROR, "orders", 1, 100, 100),
+                        Samples.progress(MIRROR, "users", 0, 100, 100))
+                .forEach(report -> cluster.progress.put(report.partition(), report));
+    }
+
     /** Daemons that bring every partition of a topic into its desired state at once. */
     static void obey(FakeCluster cluster, StateName reached) {
         cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic desired

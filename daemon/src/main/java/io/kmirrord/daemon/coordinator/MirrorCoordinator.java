@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.requests.OldRequests;
 import io.kmirrord.daemon.coordinator.watch.Watchdog;
 import io.kmirrord.daemon.sync.groups.GroupSync;
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +45,7 @@ public final class MirrorCoordinator implements AutoCloseable {
     private final HeartbeatProbes probes;
     private final Watchdog watchdog;
     private final OldRequests oldRequests = new OldRequests();
-    private final Map<String, MirrorLease> leases = new HashMap<>();
+    private final Map<String, MirrorLease> leases = new ConcurrentHashMap<>();
     private Set<String> mirrors = Set.of();
     private Set<Integer> led = Set.of();
     private boolean healthy;
@@ -96,6 +98,13 @@ public final class MirrorCoordinator implements AutoCloseable {
     /** Returns what was found last. Thread-safe. */
     public CoordinatorStatus status() {
         return status;
+    }
+
+    /** Returns the ages of the last successful rounds, by coordinated mirror. Thread-safe. */
+    public Map<String, Coordinated> coordinated() {
+        Map<String, Coordinated> all = new HashMap<>();
+        leases.forEach((mirror, lease) -> all.put(mirror, lease.coordinated()));
+        return all;
     }
 
     private void clearAway() {

@@ -25,10 +25,12 @@ import io.kmirrord.daemon.sync.acls.AclSync;
 import io.kmirrord.daemon.sync.configs.ConfigSync;
 import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.Coordinator;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private final GroupSync shares;
     private final AclSync acls;
     private final Map<String, Rounds> rounds;
+    private final long startedNanos = System.nanoTime();
     /** Confined to the thread of questions. */
     private final Set<RecordKey.Request> served = new HashSet<>();
 
@@ -211,6 +214,15 @@ final class MirrorLease implements Coordinator, AutoCloseable {
             work.run();
             return null;
         };
+    }
+
+    /** Returns when discovery and each sync last succeeded. */
+    Coordinated coordinated() {
+        Map<String, Coordinated.Round> last = new HashMap<>();
+        last.put(Coordinated.DISCOVERY, discovery.lastSuccess());
+        rounds.forEach((subject, sync) -> last.put(subject, sync.lastSuccess()));
+        return new Coordinated(
+                Duration.ofNanos(System.nanoTime() - startedNanos).toMillis(), last);
     }
 
     /** Progress of the syncs of group offsets. */

@@ -6,6 +6,9 @@ import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Loss;
+import io.kmirrord.statemachine.assessment.Quantity;
+import io.kmirrord.statemachine.assessment.SourceEnd;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param appendedBytes by the copy under way
  * @param sourceAwaySinceMs wall clock of the source's last answer; -1 while it answers, and where the copy is final
  * @param lagMs age of the copy, see {@link io.kmirrord.daemon.replication.CopyAge}; -1 if not known, and where the copy is final
+ * @param sourceConfirmedMs wall clock at which the source last confirmed the end offset in {@code progress}; -1 if it never did
  */
 public record ActorStatus(
         MirrorPartition partition,
@@ -29,7 +33,11 @@ public record ActorStatus(
         String reason,
         long appendedBytes,
         long sourceAwaySinceMs,
-        long lagMs) {
+        long lagMs,
+        long sourceConfirmedMs) {
+
+    /** A source that works confirms each end offset about once a second, or every few seconds for very many partitions. */
+    private static final long CONFIRMED_MS = 20_000;
 
     /** The partitions of many. */
     public static Set<PartitionId> ids(Collection<ActorStatus> statuses) {
@@ -41,11 +49,30 @@ public record ActorStatus(
         return phase == null ? reason : phase + ": " + reason;
     }
 
+    /** Returns the source's offsets as last known. */
+    public SourceEnd source(long nowMs) {
+        Progress present = progress;
+        if (present == null || present.sourceHighWatermark() < 0) {
+            return SourceEnd.UNKNOWN;
+        }
+        boolean current =
+                sourceConfirmedMs >= 0 && sourceAwaySinceMs < 0 && Math.abs(nowMs - sourceConfirmedMs) <= CONFIRMED_MS;
+        return new SourceEnd(
+                present.sourceLogStart(),
+                present.sourceHighWatermark(),
+                sourceConfirmedMs,
+                current ? SourceEnd.Basis.CONFIRMED : SourceEnd.Basis.UNCONFIRMED);
+    }
+
+    /** Returns the high watermark on the destination, -1 if it is not known. */
+    public long localEnd() {
+        Progress present = progress;
+        return present == null ? -1 : present.log().highWatermark();
+    }
+
     /** Offsets that the source was ahead when it last answered, -1 if not known, or if the copy is final. */
     public long lag() {
-        Progress present = progress;
-        return present == null || present.sourceHighWatermark() < 0 || state.name() == StateName.STOPPED
-                ? -1
-                : Math.max(0, present.sourceHighWatermark() - present.log().highWatermark());
+        Quantity lag = Loss.lag(source(sourceConfirmedMs), localEnd());
+        return lag instanceof Quantity.Unknown || state.name() == StateName.STOPPED ? -1 : lag.lowerBound();
     }
 }

@@ -350,6 +350,7 @@ final class PartitionActor {
                 present == null ? doing : present.reason(),
                 present == null ? 0 : present.appendedBytes(),
                 source == null ? -1 : source.sourceAwaySinceMs(),
-                source == null ? -1 : age.lagMs(nowMs.getAsLong(), source.quietMs()));
+                source == null ? -1 : age.lagMs(nowMs.getAsLong(), source.quietMs()),
+                age.answeredMs());
     }
 }

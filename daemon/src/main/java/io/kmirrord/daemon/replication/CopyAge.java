@@ -75,6 +75,11 @@ public final class CopyAge {
         }
     }
 
+    /** When the source last confirmed its end offset; -1 if it never did. */
+    public long answeredMs() {
+        return answeredMs;
+    }
+
     /** When the copy last held everything that the source had; -1 if it never did. */
     public long levelMs() {
         return levelMs;

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync;
 
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
@@ -21,7 +22,8 @@ public final class Rounds {
     private final String name;
     private final Supplier<List<Skipped>> round;
     private final Consumer<String> failed;
-    private Duration interval = FIRST;
+    private final LastSuccess success = new LastSuccess();
+    private volatile Duration interval = FIRST;
     private String lastProblem = "";
 
     /**
@@ -37,6 +39,11 @@ public final class Rounds {
 
     public void interval(Duration between) {
         interval = between;
+    }
+
+    /** Returns the age of the last successful round. Does not block. */
+    public Coordinated.Round lastSuccess() {
+        return success.round(interval);
     }
 
     /** Makes a round; returns the time until the next one, also where this one fails. */
@@ -55,9 +62,11 @@ public final class Rounds {
      * @throws NoAnswerException if it fails; then the next one does the same again
      */
     public synchronized List<Skipped> now() {
+        long startedNanos = System.nanoTime();
         try {
             // Where the source was closed under the round, the new connection is there by now.
             List<Skipped> skipped = Calls.again(SourceClosedException.class, this::round);
+            success.started(startedNanos);
             lastProblem = "";
             return skipped;
         } catch (NoAnswerException e) {

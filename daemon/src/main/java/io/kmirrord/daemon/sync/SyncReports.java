@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync;
 
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
 /** Builds and reads the reports of items that a sync skips. Pure. */
 public final class SyncReports {
     /** Subject of the reports of topic discovery. */
-    public static final String TOPICS = "topics";
+    public static final String TOPICS = Coordinated.DISCOVERY;
 
     /** Of a report, whose record must stay small. */
     private static final int SKIPPED_SHOWN = 100;

@@ -36,6 +36,7 @@ final class MonitoringTest {
             FetchPace.Status.NONE,
             new BridgeHealth(true, true, ""),
             new StateTopicHealth(true, "", 0),
+            Map.of(),
             Map.of());
 
     private final HttpClient client = HttpClient.newHttpClient();

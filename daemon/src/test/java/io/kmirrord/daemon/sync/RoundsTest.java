@@ -30,6 +30,7 @@ final class RoundsTest {
                 why -> failed.incrementAndGet());
         assertThat(rounds.now()).isEqualTo(List.of(one));
         assertThat(failed).hasValue(0);
+        assertThat(rounds.lastSuccess().ageMs()).isNotNegative();
     }
 
     @Test
@@ -47,5 +48,6 @@ final class RoundsTest {
         problem.set(new IllegalStateException("no login"));
         assertThatThrownBy(rounds::now).isInstanceOf(NoAnswerException.class).hasMessage("no login");
         assertThat(reported).containsExactly("IllegalStateException: no route", "IllegalStateException: no login");
+        assertThat(rounds.lastSuccess().ageMs()).isEqualTo(-1);
     }
 }

@@ -95,6 +95,9 @@ public final class ProgressCodec {
                 // Not written by earlier releases.
                 fields.putIfAbsent("leaderEpoch", IntNode.valueOf(-1));
                 fields.putIfAbsent("sourceAwaySinceMs", IntNode.valueOf(-1));
+                if (!fields.hasNonNull("confirmation")) {
+                    fields.set("confirmation", mapper.valueToTree(PartitionProgress.Confirmation.NONE));
+                }
             }
             try {
                 partitions.add(mapper.treeToValue(partition, PartitionProgress.class));

@@ -20,7 +20,19 @@ final class ProgressCodecTest {
 
     private static PartitionProgress progress(int partition) {
         return new PartitionProgress(
-                new PartitionId("west", TOPIC, partition), "orders", 3, 1, 90, 80, 70, 1_500, 77, 4_096, "ö", 5);
+                new PartitionId("west", TOPIC, partition),
+                "orders",
+                3,
+                1,
+                90,
+                80,
+                70,
+                1_500,
+                77,
+                4_096,
+                "ö",
+                5,
+                new PartitionProgress.Confirmation(3, 4, true));
     }
 
     private static byte[] bytes(String text) {
@@ -34,7 +46,16 @@ final class ProgressCodecTest {
                         "{\"type\":\"Progress\",\"v\":1,\"nodeId\":3,\"partitions\":[{\"partition\":{\"mirror\":\"west\","
                                 + "\"topicId\":\"01234567-89ab-cdef-0123-456789abcdef\",\"partition\":0},\"topic\":\"orders\",\"leaderEpoch\":3,"
                                 + "\"sourceLogStart\":1,\"sourceEnd\":90,\"localEnd\":80,\"localHighWatermark\":70,\"lagMs\":1500,\"sourceAwaySinceMs\":77,"
-                                + "\"bytesAppended\":4096,\"note\":\"ö\",\"atMs\":5}]}");
+                                + "\"bytesAppended\":4096,\"note\":\"ö\",\"atMs\":5,\"confirmation\":{\"nodeId\":3,\"atMs\":4,\"current\":true}}]}");
+    }
+
+    @Test
+    void aReportOfAnEarlierReleaseHasNoConfirmation() throws IOException {
+        String record = new String(codec.encode(3, List.of(progress(0)), 1_000).get(0), StandardCharsets.UTF_8);
+        assertThat(codec.decode(bytes(record.replaceAll(",\"confirmation\":\\{[^}]*}", "")))
+                        .get(0)
+                        .confirmation())
+                .isEqualTo(PartitionProgress.Confirmation.NONE);
     }
 
     @Test

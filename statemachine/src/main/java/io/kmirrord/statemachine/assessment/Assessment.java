@@ -84,7 +84,7 @@ public record Assessment(
         findings.addAll(SyncFindings.ofReports(evidence.reports(), outage));
         if (outage) {
             findings.add(new Finding(FindingCode.SOURCE_UNREACHABLE, "", 1, List.of(), -1));
-        } else if (!stopped) {
+        } else if (!stopped && (evidence.coordinated() != null || !partitions.isEmpty())) {
             findings.addAll(SyncFindings.ofRounds(evidence.coordinated()));
         }
         if (!stopped) {

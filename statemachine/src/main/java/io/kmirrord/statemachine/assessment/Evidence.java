@@ -3,8 +3,12 @@ package io.kmirrord.statemachine.assessment;
 
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +54,39 @@ public record Evidence(
         partitions = List.copyOf(partitions);
         reports = Map.copyOf(reports);
         nodes = List.copyOf(nodes);
+    }
+
+    /** Returns this with other partitions and another coverage. */
+    public Evidence with(List<PartitionEvidence> others, Coverage newCoverage) {
+        return new Evidence(others, reports, coordinated, nodes, newCoverage);
+    }
+
+    /** Returns the evidence about the topics with matching names. Skipped topics that a report does not name stay counted. */
+    public Evidence only(Predicate<String> wanted) {
+        Map<String, RecordValue.SyncReport> narrowed = new HashMap<>();
+        reports.forEach((subject, report) -> {
+            List<Skipped> kept = new ArrayList<>();
+            Map<String, Integer> counts = new HashMap<>(report.counts());
+            for (Skipped one : report.skipped()) {
+                if (one.kind().equals("topic") && !wanted.test(one.name())) {
+                    counts.computeIfPresent(one.reason(), (reason, count) -> count - 1);
+                } else {
+                    kept.add(one);
+                }
+            }
+            narrowed.put(subject, new RecordValue.SyncReport(kept, counts, report.atMs()));
+        });
+        Coverage rest = coverage instanceof Listed
+                ? new Listed(unmirrored().stream()
+                        .filter(one -> wanted.test(one.topic()))
+                        .toList())
+                : coverage;
+        return new Evidence(
+                partitions.stream().filter(one -> wanted.test(one.topic())).toList(),
+                narrowed,
+                coordinated,
+                nodes,
+                rest);
     }
 
     /** Returns the matching partitions that the mirror is known not to replicate. */

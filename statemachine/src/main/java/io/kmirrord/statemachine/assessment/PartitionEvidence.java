@@ -38,6 +38,11 @@ public record PartitionEvidence(
      */
     public record Local(long end, String obstacle, int inSync, int replicas, int minInSync, int differences) {
 
+        /** Returns the evidence of a collector that knows neither the leader nor the ISR. */
+        public static Local withoutReplicas(long end, int differences) {
+            return new Local(end, "", -1, -1, -1, differences);
+        }
+
         /** Returns whether the partition rejects {@code acks=all} writes. Kafka caps the minimum at the replication factor. */
         public boolean isUnderMinIsr() {
             return inSync >= 0 && inSync < Math.min(minInSync, replicas);

@@ -279,6 +279,7 @@ public final class StateCodec {
             value.putIfAbsent("problem", TextNode.valueOf(""));
             value.putIfAbsent("allowedAddresses", mapper.nullNode());
             value.putIfAbsent("requests", mapper.createArrayNode());
+            value.putIfAbsent("coordinated", mapper.createObjectNode());
         }
         if (value.path("cutsFollowed") instanceof ArrayNode cuts) {
             value.putIfAbsent(

@@ -321,6 +321,7 @@ public sealed interface RecordValue
      * @param allowedAddresses entries of {@link io.kmirrord.statemachine.settings.AllowedAddresses}; null if the daemon does not
      *     report them. Only {@code mirrorctl} reads them: no daemon takes permissions from the state topic
      * @param requests types of coordinator requests that the daemon serves; empty if its release does not report them
+     * @param coordinated by mirror, for those that the daemon coordinates; empty if its release does not report them
      */
     record Heartbeat(
             long beat,
@@ -330,11 +331,26 @@ public sealed interface RecordValue
             long atMs,
             String problem,
             @Nullable List<String> allowedAddresses,
-            List<String> requests)
+            List<String> requests,
+            Map<String, Coordinated> coordinated)
             implements RecordValue {
         public Heartbeat {
             allowedAddresses = allowedAddresses == null ? null : List.copyOf(allowedAddresses);
             requests = List.copyOf(requests);
+            coordinated = Map.copyOf(coordinated);
+        }
+
+        /** Of a daemon that coordinates no mirror. */
+        public Heartbeat(
+                long beat,
+                String host,
+                String daemonVersion,
+                boolean bridgeLinked,
+                long atMs,
+                String problem,
+                @Nullable List<String> allowedAddresses,
+                List<String> requests) {
+            this(beat, host, daemonVersion, bridgeLinked, atMs, problem, allowedAddresses, requests, Map.of());
         }
 
         /** Of a daemon that does not report the requests that it serves. */

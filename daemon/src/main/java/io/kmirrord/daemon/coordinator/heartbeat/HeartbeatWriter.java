@@ -5,6 +5,7 @@ import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -15,10 +16,12 @@ import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +46,7 @@ public final class HeartbeatWriter {
     private final StateWriter writer;
     private final StateWriter ofStates;
     private final Self self;
+    private final Supplier<Map<String, Coordinated>> coordinated;
     private final Duration interval;
     private final LongSupplier nowMs;
     private long beat;
@@ -60,6 +64,7 @@ public final class HeartbeatWriter {
      * @param writer for heartbeats alone
      * @param ofStates the transactional writer of this daemon, which learns from each write whether a later daemon of this node
      *     took over
+     * @param coordinated by mirror; does not block
      * @param interval at most {@link #INTERVAL}
      * @param nowMs wall clock
      */
@@ -70,6 +75,7 @@ public final class HeartbeatWriter {
             StateWriter writer,
             StateWriter ofStates,
             Self self,
+            Supplier<Map<String, Coordinated>> coordinated,
             Duration interval,
             LongSupplier nowMs) {
         this.queue = queue;
@@ -78,6 +84,7 @@ public final class HeartbeatWriter {
         this.writer = writer;
         this.ofStates = ofStates;
         this.self = self;
+        this.coordinated = coordinated;
         this.interval = interval;
         this.nowMs = nowMs;
         this.lastMs = Long.MIN_VALUE;
@@ -168,7 +175,8 @@ public final class HeartbeatWriter {
                         time,
                         "",
                         self.addresses().entries(),
-                        DaemonRequest.CoordinatorRequest.types()));
+                        DaemonRequest.CoordinatorRequest.types(),
+                        coordinated.get()));
         queue.then(writer.write(List.of(record)), (done, problem) -> {
             writing = false;
             if (problem != null) {

@@ -9,12 +9,14 @@ import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.LastSuccess;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.Skipped;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class DiscoveryJob {
     private final ReportWriter reports;
     private final Duration interval;
     private final Backoff backoff;
+    private final LastSuccess success = new LastSuccess();
     private int incomplete;
 
     /**
@@ -75,8 +78,14 @@ public final class DiscoveryJob {
         return incomplete == 0 ? interval : backoff.delay(incomplete, ThreadLocalRandom.current());
     }
 
+    /** Returns the age of the last discovery that covered all topics. Thread-safe; does not block. */
+    public Coordinated.Round lastSuccess() {
+        return success.round(interval);
+    }
+
     /** Reads both clusters, plans, and applies the plan. */
     public Found discover() {
+        long startedNanos = System.nanoTime();
         notes.begin();
         MirrorFacts facts = calls.facts()
                 .orElseThrow(() -> new NoAnswerException("mirror '" + calls.mirror() + "' does not exist"));
@@ -96,6 +105,9 @@ public final class DiscoveryJob {
         incomplete = notes.passing() ? incomplete + 1 : 0;
         List<Skipped> skipped = notes.end();
         reports.skipped(facts.reports(), skipped);
+        if (skipped.stream().noneMatch(one -> one.kind().equals("mirror"))) {
+            success.started(startedNanos);
+        }
         return new Found(found.started(), found.grown(), found.stopped(), skipped);
     }
 

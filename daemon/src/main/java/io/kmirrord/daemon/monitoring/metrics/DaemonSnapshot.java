@@ -3,6 +3,7 @@ package io.kmirrord.daemon.monitoring.metrics;
 
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.protocol.security.ClientCertificate;
+import io.kmirrord.statemachine.assessment.Finding;
 import java.util.List;
 import java.util.Map;
 
@@ -12,6 +13,7 @@ import java.util.Map;
  * @param partitions led here, in any order
  * @param ownership of the mirrors that this daemon coordinates; empty when there are none
  * @param certificates that this daemon shows to brokers, by what for: {@code destination} or {@code source} and a profile
+ * @param findings about the partitions led here, by mirror
  */
 public record DaemonSnapshot(
         List<PartitionRow> partitions,
@@ -20,7 +22,8 @@ public record DaemonSnapshot(
         FetchPace.Status limits,
         BridgeHealth bridge,
         StateTopicHealth stateTopic,
-        Map<String, ClientCertificate> certificates) {
+        Map<String, ClientCertificate> certificates,
+        Map<String, List<Finding>> findings) {
 
     /** Nothing is known yet: nothing led, nothing healthy. */
     public static final DaemonSnapshot NONE = new DaemonSnapshot(
@@ -30,12 +33,14 @@ public record DaemonSnapshot(
             FetchPace.Status.NONE,
             new BridgeHealth(false, false, "the daemon has not reported its state yet"),
             new StateTopicHealth(false, "the daemon has not reported its state yet", 0),
+            Map.of(),
             Map.of());
 
     public DaemonSnapshot {
         partitions = List.copyOf(partitions);
         ownership = List.copyOf(ownership);
         certificates = Map.copyOf(certificates);
+        findings = Map.copyOf(findings);
     }
 
     /**
@@ -45,11 +50,18 @@ public record DaemonSnapshot(
      * @param unowned those of them that no daemon acts for, 0 to expected
      * @param notSynced groups, configs and the like that are not synced, by reason
      * @param groups what was done with group offsets since this daemon coordinates the mirror
+     * @param findings about the mirror as a whole
      */
     public record Ownership(
-            String mirror, int expected, int unowned, Map<String, Integer> notSynced, GroupFigures groups) {
+            String mirror,
+            int expected,
+            int unowned,
+            Map<String, Integer> notSynced,
+            GroupFigures groups,
+            List<Finding> findings) {
         public Ownership {
             notSynced = Map.copyOf(notSynced);
+            findings = List.copyOf(findings);
         }
     }
 
@@ -57,7 +69,7 @@ public record DaemonSnapshot(
      * Group offsets of a mirror. Immutable.
      *
      * @param committed offsets, 0 or more
-     * @param ageMs since the end of the last round that could be done, -1 while there was none
+     * @param ageMs since the end of the last round that could be done; while there was none, since this daemon became the coordinator
      */
     public record GroupFigures(long committed, long ageMs) {}
 

@@ -20,6 +20,14 @@ public enum Metric {
             "Expected partitions that no daemon manages: they have no leader, or the leader has no working"
                     + " daemon or storage bridge",
             "mirror"),
+    FINDINGS(
+            Kind.GAUGE,
+            "kmirrord_findings",
+            "Partitions, topics or other items that keep a mirror from being healthy, by finding; each daemon publishes"
+                    + " those of the partitions that it leads, and the coordinator those of discovery and the syncs",
+            "mirror",
+            "code",
+            "reason"),
     NOT_SYNCED(
             Kind.GAUGE,
             "kmirrord_not_synced",
@@ -35,7 +43,7 @@ public enum Metric {
     GROUP_SYNC_AGE(
             Kind.GAUGE,
             "kmirrord_group_sync_age_seconds",
-            "Time since group offsets were last compared with the source; absent before the first comparison",
+            "Time since group offsets were last compared with the source; before the first comparison, since this daemon became the coordinator",
             "mirror"),
     MIRROR_LAG_SUM_RECORDS(
             Kind.GAUGE,

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.monitoring.metrics;
 
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Finding;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -81,6 +83,7 @@ final class SnapshotGauges {
                 owned -> owned.groups().committed());
         perMirror(Metric.GROUP_SYNC_AGE, coordinated, owned -> owned.groups().ageMs() / MS_PER_SECOND);
         notSynced(snapshot);
+        findings(snapshot);
         limited(snapshot);
         certificates(snapshot);
     }
@@ -131,6 +134,15 @@ final class SnapshotGauges {
                 .forEach(owned -> owned.notSynced()
                         .forEach((reason, count) -> rows.add(row(Metric.NOT_SYNCED, count, owned.mirror(), reason))));
         replace(Metric.NOT_SYNCED, rows);
+    }
+
+    private void findings(DaemonSnapshot snapshot) {
+        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        BiConsumer<String, List<Finding>> add = (mirror, findings) -> findings.forEach(finding -> rows.add(
+                row(Metric.FINDINGS, finding.count(), mirror, finding.code().name(), finding.reason())));
+        snapshot.findings().forEach(add);
+        snapshot.ownership().forEach(owned -> add.accept(owned.mirror(), owned.findings()));
+        replace(Metric.FINDINGS, rows);
     }
 
     private void limited(DaemonSnapshot snapshot) {

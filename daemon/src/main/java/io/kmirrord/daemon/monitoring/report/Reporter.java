@@ -8,6 +8,8 @@ import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Loss;
+import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressWriter;
 import java.time.Duration;
@@ -33,6 +35,10 @@ public final class Reporter {
 
     /** A lag that grew by this much is written again. */
     private static final long LAG_STEP_MS = 10_000;
+    /** One partition of each mirror is written this often: it shows that the unchanged reports of this node still hold. */
+    private static final long ALIVE_MS = 10_000;
+    /** The shortest time between two rewrites of all partitions after reports were dropped. */
+    private static final long RESEND_MS = 30_000;
 
     private final EventQueue queue;
     private final Supplier<CompletableFuture<List<ActorStatus>>> statuses;
@@ -42,10 +48,15 @@ public final class Reporter {
     /** Last reports from before this daemon started, of partitions whose source has not answered since. */
     private final Map<PartitionId, PartitionProgress> earlier = new HashMap<>();
 
+    /** When a report of each mirror was last written, on the monotonic clock. */
+    private final Map<String, Long> mirrorsWrittenMs = new HashMap<>();
+
     private final Stalls stalls = new Stalls();
     private final CpuShare share = new CpuShare();
     private List<ActorStatus> last = List.of();
     private long lastBytes;
+    private long dropped;
+    private long resentMs = System.nanoTime() / 1_000_000 - RESEND_MS;
     private long lastNanos = System.nanoTime();
 
     public Reporter(
@@ -98,12 +109,19 @@ public final class Reporter {
         if (standstill != null) {
             LOG.warn(standstill);
         }
+        boolean complete = forgetDropped(monotonicMs);
+        mirrorsWrittenMs.values().removeIf(atMs -> monotonicMs - atMs >= ALIVE_MS);
         List<PartitionProgress> changed = new ArrayList<>();
         for (ActorStatus status : all) {
             PartitionProgress now = withEarlier(
                     progress(status, still.getOrDefault(status.partition().id(), ""), nowMs));
             PartitionProgress before = written.get(now.partition());
-            if (before == null || differs(before, now) || nowMs - before.atMs() > REWRITE_MS) {
+            String mirror = now.partition().mirror();
+            boolean due = complete && now.confirmation().current() && !mirrorsWrittenMs.containsKey(mirror);
+            if (due || before == null || differs(before, now) || nowMs - before.atMs() > REWRITE_MS) {
+                if (now.confirmation().current()) {
+                    mirrorsWrittenMs.put(mirror, monotonicMs);
+                }
                 changed.add(now);
                 written.put(now.partition(), now);
             }
@@ -114,6 +132,17 @@ public final class Reporter {
         if (!changed.isEmpty()) {
             writer.write(nodeId, changed);
         }
+    }
+
+    /** Has all partitions written again if reports were dropped. Returns false while that has to wait. */
+    private boolean forgetDropped(long monotonicMs) {
+        long total = writer.dropped();
+        if (total != dropped && monotonicMs - resentMs >= RESEND_MS) {
+            dropped = total;
+            resentMs = monotonicMs;
+            written.clear();
+        }
+        return total == dropped;
     }
 
     private PartitionProgress withEarlier(PartitionProgress now) {
@@ -133,12 +162,13 @@ public final class Reporter {
                 || before.localHighWatermark() != now.localHighWatermark()
                 || before.sourceLogStart() != now.sourceLogStart()
                 || before.sourceAwaySinceMs() != now.sourceAwaySinceMs()
+                || before.confirmation().current() != now.confirmation().current()
                 || before.lagMs() < 0 != now.lagMs() < 0
                 || Math.abs(now.lagMs() - before.lagMs()) >= LAG_STEP_MS
                 || !before.note().equals(now.note());
     }
 
-    private static PartitionProgress progress(ActorStatus status, String still, long nowMs) {
+    private PartitionProgress progress(ActorStatus status, String still, long nowMs) {
         Progress copy = status.progress();
         return new PartitionProgress(
                 status.partition().id(),
@@ -152,20 +182,26 @@ public final class Reporter {
                 status.sourceAwaySinceMs(),
                 status.appendedBytes(),
                 still,
-                nowMs);
+                nowMs,
+                new PartitionProgress.Confirmation(
+                        nodeId, status.sourceConfirmedMs(), status.source(nowMs).isCurrent()));
     }
 
     private void summarize(List<ActorStatus> all) {
         long now = System.nanoTime();
         long bytes = 0;
-        long lag = 0;
+        long nowMs = System.currentTimeMillis();
+        List<Quantity> lags = new ArrayList<>();
         Map<StateName, Integer> states = new EnumMap<>(StateName.class);
         for (ActorStatus status : all) {
             bytes += status.appendedBytes();
-            lag += Math.max(0, status.lag());
+            if (status.state().name() != StateName.STOPPED) {
+                lags.add(Loss.lag(status.source(nowMs), status.localEnd()));
+            }
             states.merge(status.state().name(), 1, Integer::sum);
         }
-        LOG.info(SummaryLine.of(states, lag, Math.max(0, bytes - lastBytes), Duration.ofNanos(now - lastNanos)));
+        LOG.info(SummaryLine.of(
+                states, Quantity.sum(lags, nowMs), Math.max(0, bytes - lastBytes), Duration.ofNanos(now - lastNanos)));
         lastBytes = bytes;
         lastNanos = now;
     }

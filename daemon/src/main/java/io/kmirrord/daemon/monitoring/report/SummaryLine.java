@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.monitoring.report;
 
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Quantity;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -13,13 +14,13 @@ final class SummaryLine {
     private SummaryLine() {}
 
     /**
-     * For example {@code 12 partitions led here: 11 MIRRORING, 1 FAILED; 104.2 MB/s; 51023 offsets behind the source}.
+     * For example {@code 12 partitions led here: 11 MIRRORING, 1 FAILED; 104.2 MB/s; at least 51023 offsets behind}.
      *
      * @param states how many partitions are in each
      * @param appendedBytes since the line before
      * @param elapsed since the line before, above 0
      */
-    static String of(Map<StateName, Integer> states, long lag, long appendedBytes, Duration elapsed) {
+    static String of(Map<StateName, Integer> states, Quantity lag, long appendedBytes, Duration elapsed) {
         int partitions = 0;
         StringBuilder text = new StringBuilder();
         for (StateName state : StateName.values()) {
@@ -34,11 +35,13 @@ final class SummaryLine {
         }
         double rate = appendedBytes / BYTES_PER_MB / (elapsed.toNanos() / 1e9);
         return String.format(
-                Locale.ROOT,
-                "%d partitions led here%s; %.1f MB/s; %d offsets behind the source",
-                partitions,
-                text,
-                rate,
-                lag);
+                Locale.ROOT, "%d partitions led here%s; %.1f MB/s; %s", partitions, text, rate, behind(lag));
+    }
+
+    private static String behind(Quantity lag) {
+        return lag instanceof Quantity.Unknown
+                ? "replication lag unknown"
+                : (lag instanceof Quantity.AtLeast ? "at least " : "") + lag.lowerBound()
+                        + " offsets behind the source";
     }
 }

@@ -14,6 +14,7 @@ import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -41,6 +42,7 @@ final class HeartbeatWriterTest {
                         topic,
                         ofStates,
                         new HeartbeatWriter.Self(3, "host", "1.0", AllowedAddresses.NONE),
+                        Map::of,
                         HeartbeatWriter.INTERVAL,
                         clock::get)
                 .start();

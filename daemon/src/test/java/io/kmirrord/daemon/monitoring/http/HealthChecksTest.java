@@ -32,6 +32,7 @@ final class HealthChecksTest {
                         none.limits(),
                         bridge,
                         stateTopic,
+                        Map.of(),
                         Map.of()),
                 age);
     }
@@ -78,6 +79,7 @@ final class HealthChecksTest {
                         DaemonSnapshot.NONE.limits(),
                         LINKED,
                         HEALTHY,
+                        Map.of(),
                         Map.of()),
                 Duration.ZERO);
         assertThat(HealthChecks.notes(reading))

@@ -9,6 +9,8 @@ import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot.Ownership;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot.StateTopicHealth;
 import io.kmirrord.protocol.security.ClientCertificate;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.time.Instant;
 import java.util.List;
@@ -49,14 +51,21 @@ final class Samples {
                             0,
                             0,
                             new PartitionRow.Verified(70, 3_600_000, 0))),
-            List.of(new Ownership("west", 60, 3, Map.of("GROUP_ACTIVE", 4), new GroupFigures(250, 1_500))),
+            List.of(new Ownership(
+                    "west",
+                    60,
+                    3,
+                    Map.of("GROUP_ACTIVE", 4),
+                    new GroupFigures(250, 1_500),
+                    List.of(new Finding(FindingCode.TOPIC_MISSING, "EXISTS_AT_DESTINATION", 1, List.of("t-new"), -1)))),
             new FetchMemory(1_048_576, 134_217_728),
             new FetchPace.Status(16_000_000, Map.of("west", Map.of(FetchPace.Reason.CLIENTS, 2))),
             new BridgeHealth(true, true, ""),
             new StateTopicHealth(true, "", 1),
             Map.of(
                     "source west",
-                    new ClientCertificate("/etc/kmirrord/secrets/west.pem", Instant.ofEpochSecond(1_900_000_000))));
+                    new ClientCertificate("/etc/kmirrord/secrets/west.pem", Instant.ofEpochSecond(1_900_000_000))),
+            Map.of("west", List.of(new Finding(FindingCode.PARTITION_FAILED, "", 1, List.of("payments-0"), -1))));
 
     static DaemonSnapshot with(List<PartitionRow> partitions) {
         return new DaemonSnapshot(
@@ -66,7 +75,8 @@ final class Samples {
                 BUSY.limits(),
                 BUSY.bridge(),
                 BUSY.stateTopic(),
-                BUSY.certificates());
+                BUSY.certificates(),
+                BUSY.findings());
     }
 
     /** One of each event, so that every family has a series. */

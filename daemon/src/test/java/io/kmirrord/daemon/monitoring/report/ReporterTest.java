@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.daemon.partition.MirrorPartition;
+import io.kmirrord.daemon.replication.LogEnd;
+import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
@@ -13,11 +15,14 @@ import io.kmirrord.statetopic.ProgressWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +31,8 @@ final class ReporterTest {
 
     private final EventQueue queue = new EventQueue("kmirrord-report");
     private final BlockingQueue<PartitionProgress> written = new LinkedBlockingQueue<>();
+
+    private final AtomicLong dropped = new AtomicLong();
 
     @AfterEach
     void close() {
@@ -41,7 +48,7 @@ final class ReporterTest {
 
         @Override
         public long dropped() {
-            return 0;
+            return dropped.get();
         }
 
         @Override
@@ -54,7 +61,15 @@ final class ReporterTest {
         long minuteAgo = System.currentTimeMillis() - 60_000;
         var before = new PartitionProgress(ORDERS, "orders", 3, 0, 100, 90, 90, 5_000, minuteAgo, 7, "", minuteAgo);
         var restarted = new ActorStatus(
-                new MirrorPartition(ORDERS, "orders"), new PartitionState.Unknown(ORDERS), null, null, "", 0, 1, -1);
+                new MirrorPartition(ORDERS, "orders"),
+                new PartitionState.Unknown(ORDERS),
+                null,
+                null,
+                "",
+                0,
+                1,
+                -1,
+                -1);
         new Reporter(queue, () -> CompletableFuture.completedFuture(List.of(restarted)), new Writer(), 1)
                 .start(CompletableFuture.completedFuture(Map.of(ORDERS, before)), Duration.ofHours(1));
         PartitionProgress report = written.poll(30, TimeUnit.SECONDS);
@@ -62,5 +77,49 @@ final class ReporterTest {
         assertThat(report.sourceEnd()).isEqualTo(100);
         assertThat(report.localHighWatermark()).isEqualTo(90);
         assertThat(report.lagMs()).isGreaterThanOrEqualTo(65_000);
+        assertThat(report.confirmation().current()).isFalse();
+        assertThat(report.sourceEndAtMs()).isEqualTo(minuteAgo);
+    }
+
+    private static ActorStatus caughtUp(long confirmedMs) {
+        Progress progress = new Progress(new LogEnd(1, 0, 100, 100, 0), List.of(), 0, true, 100, 0, false, 0);
+        return new ActorStatus(
+                new MirrorPartition(ORDERS, "orders"),
+                new PartitionState.Unknown(ORDERS),
+                progress,
+                null,
+                "",
+                0,
+                -1,
+                0,
+                confirmedMs);
+    }
+
+    private void report(Supplier<ActorStatus> status) {
+        new Reporter(queue, () -> CompletableFuture.completedFuture(List.of(status.get())), new Writer(), 1)
+                .start(CompletableFuture.completedFuture(Map.of()), Duration.ofHours(1));
+    }
+
+    private PartitionProgress next() throws InterruptedException {
+        return Objects.requireNonNull(written.poll(30, TimeUnit.SECONDS), "no report");
+    }
+
+    @Test
+    void theEndOfConfirmationsIsReportedAlthoughNoOffsetChanged() throws Exception {
+        AtomicLong ageMs = new AtomicLong();
+        report(() -> caughtUp(System.currentTimeMillis() - ageMs.get()));
+        assertThat(next().confirmation().current()).isTrue();
+        ageMs.set(60_000);
+        PartitionProgress stale = next();
+        assertThat(stale.confirmation().current()).isFalse();
+        assertThat(stale.atMs() - stale.sourceEndAtMs()).isGreaterThanOrEqualTo(60_000);
+    }
+
+    @Test
+    void aDroppedReportIsWrittenAgain() throws Exception {
+        report(() -> caughtUp(1));
+        PartitionProgress first = next();
+        dropped.incrementAndGet();
+        assertThat(next().confirmation()).isEqualTo(first.confirmation());
     }
 }

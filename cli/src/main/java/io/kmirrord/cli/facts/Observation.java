@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.facts;
+
+import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Evidence;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.assessment.SourceEnd;
+import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.PartitionProgress;
+import io.kmirrord.statetopic.ProgressHistory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the evidence about a mirror from what {@code mirrorctl} has read on the destination. Immutable.
+ *
+ * @param topics of the destination, by name
+ * @param minInSync {@code min.insync.replicas} of the topics that have a replica out of sync
+ * @param brokers ids of the running brokers
+ */
+public record Observation(
+        MirrorSnapshot facts,
+        Map<PartitionId, ProgressHistory> progress,
+        Heartbeats heartbeats,
+        Map<String, DestinationTopic> topics,
+        Map<String, Integer> minInSync,
+        Set<Integer> brokers) {
+
+    /** The reason why figures from reports are lower bounds. */
+    public static final String NOT_QUERIED = "the source was not queried";
+
+    /** A daemon writes progress of each mirror every 10 s; both times are of its own clock. */
+    private static final long REPORTS_MS = 30_000;
+
+    /** Returns an observation that needed no request to a broker. Only its lag and loss are meaningful. */
+    public static Observation ofReports(MirrorSnapshot facts, Map<PartitionId, ProgressHistory> progress) {
+        return new Observation(facts, progress, new Heartbeats(Map.of(), Map.of(), 0), Map.of(), Map.of(), Set.of());
+    }
+
+    /** Returns the evidence about the topics with matching names. */
+    public Evidence evidence(Predicate<String> wanted) {
+        Map<Integer, Long> reportingMs = reportingNodes();
+        List<PartitionEvidence> partitions = new ArrayList<>();
+        for (StateView.DesiredTopic desired : facts.topics().values()) {
+            if (!wanted.test(desired.topic())) {
+                continue;
+            }
+            DestinationTopic topic = topics.get(desired.topic());
+            NavigableMap<Integer, Recorded> states = facts.statesOf(desired.topicId());
+            int count =
+                    Math.max(topic == null ? 0 : topic.leaders().size(), states.isEmpty() ? 0 : states.lastKey() + 1);
+            for (int partition = 0; partition < count; partition++) {
+                partitions.add(partition(desired, partition, states.get(partition), reportingMs));
+            }
+            if (count == 0 && desired.state() != Desired.STOPPED) {
+                partitions.add(new PartitionEvidence(
+                        desired.topic(),
+                        PartitionEvidence.WHOLE_TOPIC,
+                        desired.state(),
+                        null,
+                        SourceEnd.UNKNOWN,
+                        PartitionEvidence.Local.withoutReplicas(-1, 0),
+                        -1,
+                        false));
+            }
+        }
+        return new Evidence(partitions, facts.notSynced(), coordinated(), nodes(), new Evidence.NotListed(NOT_QUERIED))
+                .only(wanted);
+    }
+
+    /** Returns the reports of a partition, null if there are none. */
+    public @Nullable ProgressHistory history(StateView.DesiredTopic desired, int partition) {
+        UUID id = desired.topicId();
+        return id == null ? null : progress.get(new PartitionId(facts.mirror(), id, partition));
+    }
+
+    private PartitionEvidence partition(
+            StateView.DesiredTopic desired, int partition, @Nullable Recorded state, Map<Integer, Long> reportingMs) {
+        DestinationTopic topic = topics.get(desired.topic());
+        int leader = topic == null || partition >= topic.leaders().size()
+                ? DestinationTopic.NO_LEADER
+                : topic.leaders().get(partition);
+        DestinationTopic.Replicas replicas =
+                topic == null || partition >= topic.replicas().size()
+                        ? new DestinationTopic.Replicas(-1, -1)
+                        : topic.replicas().get(partition);
+        ProgressHistory history = history(desired, partition);
+        PartitionProgress report = history == null ? null : history.newest();
+        boolean following = state != null && state.state() == StateName.MIRRORING;
+        boolean fromLeader =
+                report != null && (report.confirmation().nodeId() == leader || (topic != null && topic.isHidden()));
+        return new PartitionEvidence(
+                desired.topic(),
+                partition,
+                desired.state(),
+                state == null || state.id().generation() < desired.generation() ? null : state,
+                source(report, following && fromLeader ? reportingMs : Map.of()),
+                new PartitionEvidence.Local(
+                        report == null ? -1 : report.localEnd(),
+                        Reason.ofPartition(desired, partition, state, topic, heartbeats),
+                        replicas.inSync(),
+                        replicas.assigned(),
+                        minInSync.getOrDefault(desired.topic(), -1),
+                        differences(desired, partition)),
+                report == null || report.lagMs() < 0 ? -1 : report.lagMs() + heartbeats.silentMs(leader),
+                report != null && report.sourceAwaySinceMs() >= 0);
+    }
+
+    private static SourceEnd source(@Nullable PartitionProgress report, Map<Integer, Long> reportingMs) {
+        if (report == null || report.sourceEnd() < 0) {
+            return SourceEnd.UNKNOWN;
+        }
+        Long untilMs = report.confirmation().current()
+                ? reportingMs.get(report.confirmation().nodeId())
+                : null;
+        return untilMs == null
+                ? new SourceEnd(
+                        report.sourceLogStart(),
+                        report.sourceEnd(),
+                        report.sourceEndAtMs(),
+                        SourceEnd.Basis.UNCONFIRMED)
+                : new SourceEnd(report.sourceLogStart(), report.sourceEnd(), untilMs, SourceEnd.Basis.CONFIRMED);
+    }
+
+    /**
+     * Returns the time of the newest report of each running daemon that still writes progress of this mirror. A daemon
+     * writes every change, so its older reports hold until then.
+     */
+    private Map<Integer, Long> reportingNodes() {
+        Map<Integer, Long> newestMs = new HashMap<>();
+        progress.forEach((id, history) -> {
+            PartitionProgress report = history.newest();
+            if (id.mirror().equals(facts.mirror()) && report.confirmation().current()) {
+                newestMs.merge(report.confirmation().nodeId(), report.atMs(), Math::max);
+            }
+        });
+        newestMs.entrySet().removeIf(node -> {
+            RecordValue.Heartbeat heartbeat = running(node.getKey());
+            return heartbeat == null || heartbeat.atMs() - node.getValue() > REPORTS_MS;
+        });
+        return newestMs;
+    }
+
+    /** Returns the heartbeat of a working daemon. One that is dated in the future may be of a daemon that is long dead. */
+    private RecordValue.@Nullable Heartbeat running(int node) {
+        RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
+        if (heartbeat == null || !heartbeats.problem(node).isEmpty()) {
+            return null;
+        }
+        boolean undated =
+                !heartbeats.heardMs().containsKey(node) && heartbeat.atMs() - heartbeats.nowMs() > Heartbeats.FRESH_MS;
+        return undated ? null : heartbeat;
+    }
+
+    /** After a change of coordinator, two heartbeats can name the mirror. The younger lease is the valid one. */
+    private @Nullable Coordinated coordinated() {
+        return heartbeats.byNode().keySet().stream()
+                .map(this::running)
+                .filter(Objects::nonNull)
+                .map(heartbeat -> heartbeat.coordinated().get(facts.mirror()))
+                .filter(Objects::nonNull)
+                .min(Comparator.comparingLong(Coordinated::leaseAgeMs))
+                .orElse(null);
+    }
+
+    private List<Evidence.Node> nodes() {
+        List<Evidence.Node> nodes = new ArrayList<>();
+        for (int broker : new TreeSet<>(brokers)) {
+            RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(broker);
+            if (!heartbeats.problem(broker).isEmpty()) {
+                nodes.add(new Evidence.Node(
+                        broker, heartbeat != null && !heartbeat.bridgeLinked() && heartbeats.silentMs(broker) == 0));
+            }
+        }
+        return nodes;
+    }
+
+    private int differences(StateView.DesiredTopic desired, int partition) {
+        UUID id = desired.topicId();
+        RecordValue.Verification found =
+                id == null ? null : facts.verifications().get(new PartitionId(facts.mirror(), id, partition));
+        return found == null
+                ? 0
+                : found.passes().stream()
+                        .filter(pass -> pass.generation() == desired.generation())
+                        .mapToInt(VerifyPass::differing)
+                        .max()
+                        .orElse(0);
+    }
+}

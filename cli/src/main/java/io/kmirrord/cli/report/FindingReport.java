@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.report;
+
+import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.io.Plural;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.Health;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A finding of the assessment, in words. Immutable.
+ *
+ * @param reason the reason code of skipped items, or the subject of a sync; null for other findings
+ * @param count affected partitions, topics, nodes or items
+ * @param scope their names, as far as they are known
+ * @param text a clause that says what is wrong
+ */
+record FindingReport(
+        FindingCode code,
+        Health severity,
+        @Nullable String reason,
+        int count,
+        List<String> scope,
+        String text,
+        String remedy) {
+
+    static FindingReport of(Finding finding, MirrorReport mirror) {
+        return new FindingReport(
+                finding.code(),
+                finding.code().severity(),
+                finding.reason().isEmpty() ? null : finding.reason(),
+                finding.count(),
+                finding.scope(),
+                text(finding, mirror),
+                finding.code().remedy(mirror.mirror()));
+    }
+
+    private static String text(Finding finding, MirrorReport mirror) {
+        String partitions = finding.count() + " of "
+                + Plural.of(mirror.evidence().partitions().size(), "partition");
+        String names = Texts.some(finding.scope());
+        String nodes = (finding.count() == 1 ? "node " : "nodes ") + names;
+        return switch (finding.code()) {
+            case SOURCE_UNREACHABLE ->
+                mirror.sourceAwaySince() == null
+                        ? "the source is unreachable for the listed partitions"
+                        : "no response from the source since " + mirror.sourceAwaySince();
+            case PARTITION_FAILED -> partitions + " FAILED";
+            case TOPIC_MISSING ->
+                Plural.of(finding.count(), "topic") + " not replicated, or only in part"
+                        + (finding.scope().isEmpty() ? "" : " (" + names + ")");
+            case REPLICA_DIFFERS -> partitions + " different from the source";
+            case UNDER_MIN_ISR -> partitions + " below min.insync.replicas";
+            case BRIDGE_NOT_LINKED -> "the storage bridge is not linked on " + nodes;
+            case DAEMON_DOWN -> "no working daemon on " + nodes;
+            case NOT_IN_DESIRED_STATE -> partitions + " not in the desired state";
+            case PAUSED -> partitions + " PAUSED";
+            case LAGGING ->
+                finding.ageMs() < 0
+                        ? partitions + " not caught up yet"
+                        : "replication lag " + Durations.text(finding.ageMs());
+            case WRITTEN_AT_SOURCE -> Plural.of(finding.count(), "stopped topic") + " still written on the source";
+            case DISCOVERY_STALE ->
+                finding.ageMs() < 0
+                        ? "new topics are not started (" + finding.reason() + ")"
+                        : "no successful topic discovery for " + Durations.text(finding.ageMs());
+            case SYNC_STALE -> "no successful sync of " + finding.reason() + " for " + Durations.text(finding.ageMs());
+            case NOT_SYNCED -> Plural.of(finding.count(), "item") + " not synced (" + finding.reason() + ")";
+            case LAG_UNKNOWN -> partitions + " without a recent end offset from the source";
+            case MIN_ISR_UNKNOWN -> partitions + " with an unknown ISR or min.insync.replicas";
+            case SYNC_UNKNOWN ->
+                finding.reason().isEmpty()
+                        ? "no coordinator reports discovery and syncs"
+                        : "no sync of " + finding.reason() + " yet";
+        };
+    }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon;
+
+import io.kmirrord.daemon.monitoring.metrics.PartitionRow;
+import io.kmirrord.daemon.partition.ActorStatus;
+import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.PartitionState;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.assessment.Assessment;
+import io.kmirrord.statemachine.assessment.Evidence;
+import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Collects a daemon's evidence for the assessment. Each daemon judges the partitions that its broker leads, and the
+ * coordinator also judges the mirror as a whole, so no finding is counted twice. Pure.
+ */
+final class DaemonFindings {
+    private static final Evidence.Coverage COVERAGE = new Evidence.NotListed("the source was not queried");
+    /** Leaves discovery and the syncs to the coordinator. */
+    private static final Coordinated NO_ROUNDS = new Coordinated(0, Map.of());
+
+    private DaemonFindings() {}
+
+    static List<Finding> ofCoordinator(
+            Coordinated coordinated, Map<String, RecordValue.SyncReport> reports, long nowMs) {
+        return Assessment.of(new Evidence(List.of(), reports, coordinated, List.of(), COVERAGE), nowMs)
+                .findings();
+    }
+
+    /** Returns the evidence about the partitions, by mirror. To be called on the view's thread. */
+    static Map<String, Evidence> evidence(
+            StateView view, List<ActorStatus> statuses, Map<PartitionId, PartitionRow.Verified> verified, long nowMs) {
+        Map<String, List<PartitionEvidence>> partitions = new HashMap<>();
+        for (ActorStatus status : statuses) {
+            if (status.state() instanceof PartitionState.Led led) {
+                PartitionId id = led.partition();
+                int differences =
+                        verified.getOrDefault(id, PartitionRow.Verified.NEVER).differences();
+                Recorded recorded = view.partition(id)
+                        .filter(state ->
+                                state.id().generation() >= led.core().desired().generation())
+                        .orElse(null);
+                partitions
+                        .computeIfAbsent(id.mirror(), mirror -> new ArrayList<>())
+                        .add(new PartitionEvidence(
+                                status.partition().topic(),
+                                id.partition(),
+                                led.core().desired().state(),
+                                recorded,
+                                status.source(nowMs),
+                                PartitionEvidence.Local.withoutReplicas(status.localEnd(), differences),
+                                status.lagMs(),
+                                status.sourceAwaySinceMs() >= 0));
+            }
+        }
+        Map<String, Evidence> evidence = new HashMap<>();
+        partitions.forEach(
+                (mirror, own) -> evidence.put(mirror, new Evidence(own, Map.of(), NO_ROUNDS, List.of(), COVERAGE)));
+        return evidence;
+    }
+
+    /** Returns the findings by mirror. A daemon does not follow the ISR, which the brokers' own metrics report. */
+    static Map<String, List<Finding>> ofPartitions(Map<String, Evidence> evidence, long nowMs) {
+        Map<String, List<Finding>> findings = new HashMap<>();
+        evidence.forEach((mirror, own) -> findings.put(
+                mirror,
+                Assessment.of(own, nowMs).findings().stream()
+                        .filter(finding -> finding.code() != FindingCode.MIN_ISR_UNKNOWN)
+                        .toList()));
+        return findings;
+    }
+}

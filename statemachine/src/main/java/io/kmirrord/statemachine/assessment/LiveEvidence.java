@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.assessment;
+
+import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.Skipped;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Replaces reported offsets with those of a survey of the source. Pure. */
+public final class LiveEvidence {
+
+    private LiveEvidence() {}
+
+    /** Returns the evidence after a survey of the same topics. Offsets that the survey lacks stay as reported. */
+    public static Evidence of(Evidence reported, SourceSurvey survey) {
+        Map<String, Integer> mirrored = new HashMap<>();
+        Set<String> stopped = new HashSet<>();
+        List<PartitionEvidence> partitions = new ArrayList<>();
+        for (PartitionEvidence partition : reported.partitions()) {
+            mirrored.merge(partition.topic(), partition.partition() + 1, Math::max);
+            if (!partition.isActive()) {
+                stopped.add(partition.topic());
+            }
+            partitions.add(updated(partition, survey));
+        }
+        List<Evidence.Unmirrored> unmirrored = new ArrayList<>();
+        survey.topics().forEach((name, topic) -> {
+            // A stopped topic without partitions on the destination is neither in the evidence nor skipped.
+            if (stopped.contains(name) || (!mirrored.containsKey(name) && topic.skipped() == null)) {
+                return;
+            }
+            if (!mirrored.containsKey(name) && topic.partitions().isEmpty()) {
+                unmirrored.add(new Evidence.Unmirrored(name, SourceEnd.UNKNOWN));
+            }
+            topic.partitions().stream()
+                    .skip(isRecreated(topic) ? 0 : mirrored.getOrDefault(name, 0))
+                    .map(one -> SourceEnd.live(one.logStart(), one.highWatermark(), survey.atMs()))
+                    .forEach(source -> unmirrored.add(new Evidence.Unmirrored(name, source)));
+        });
+        return reported.with(partitions, new Evidence.Listed(unmirrored));
+    }
+
+    private static boolean isRecreated(SourceSurvey.Topic topic) {
+        Skipped skipped = topic.skipped();
+        return skipped != null && skipped.reason().equals(SourceSurvey.SOURCE_TOPIC_RECREATED);
+    }
+
+    private static PartitionEvidence updated(PartitionEvidence partition, SourceSurvey survey) {
+        SourceSurvey.Topic topic = survey.topics().get(partition.topic());
+        int number = partition.partition();
+        if (topic == null
+                || isRecreated(topic)
+                || number < 0
+                || number >= topic.partitions().size()) {
+            return partition;
+        }
+        SourceSurvey.Partition live = topic.partitions().get(number);
+        // A stop keeps what is appended above the high watermark, so the reported log end counts if it is higher.
+        long end = Math.max(live.destinationEnd(), partition.local().end());
+        if (live.highWatermark() < 0) {
+            return partition.with(partition.source(), end);
+        }
+        SourceEnd.Basis basis = end == live.destinationEnd() ? SourceEnd.Basis.LIVE : SourceEnd.Basis.CONFIRMED;
+        return partition.with(new SourceEnd(live.logStart(), live.highWatermark(), survey.atMs(), basis), end);
+    }
+}
