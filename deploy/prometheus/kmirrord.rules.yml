@@ -38,6 +38,16 @@ groups:
           summary: "Partitions of mirror {{ $labels.mirror }} that are FAILED and not replicating: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordpartitionsfailed
 
+      - alert: KmirrordTopicMissing
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="TOPIC_MISSING"}) > 0
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Topics that match mirror {{ $labels.mirror }} but are not replicated, or only in part: {{ $value }}
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordtopicmissing
+
       - alert: KmirrordPartitionsNotOpening
         expr: sum by (cluster, mirror) (kmirrord_partitions{state="STOPPING"}) > 0
         for: 2m
@@ -68,6 +78,17 @@ groups:
             after a failover: {{ $value }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcopyincomplete
 
+      - alert: KmirrordLagUnconfirmed
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="LAG_UNKNOWN"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Partitions of mirror {{ $labels.mirror }} whose end offset the source does not confirm, so their lag in records may be
+            too low: {{ $value }}
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordlagunconfirmed
+
       - alert: KmirrordCopyDiffers
         expr: sum by (cluster, mirror) (kmirrord_copy_differences) > 0
         labels:
@@ -76,12 +97,15 @@ groups:
           summary: "Differences from the source found in replicas of mirror {{ $labels.mirror }}: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcopydiffers
 
-      # The counter begins with the first gap, which increase() cannot see: a series that was not there before counts too.
+      # The counter appears with the first gap, which increase() cannot see. It is new if a successful scrape of the last hour
+      # lacked it, or if the daemon started within that hour. Failed scrapes prove nothing.
       - alert: KmirrordGap
         expr: >-
           sum by (cluster, mirror) (
             increase(kmirrord_gap_offsets_total[1h]) > 0
-            or (kmirrord_gap_offsets_total unless kmirrord_gap_offsets_total offset 1h)
+            or (kmirrord_gap_offsets_total and
+              count_over_time(kmirrord_gap_offsets_total[1h]) < ignoring (mirror) group_left count_over_time(kmirrord_bridge_linked[1h]))
+            or (kmirrord_gap_offsets_total and ignoring (mirror) time() - process_start_time_seconds < 3600)
           ) > 0
         labels:
           severity: warning
@@ -101,10 +125,20 @@ groups:
             {{ $value | humanizeDuration }} ago: after a failover, consumers may reprocess the records of that period
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordgroupsnotsynced
 
+      # Summed over codes and daemons, so that a coordinator that keeps restarting does not reset the wait.
+      - alert: KmirrordSyncStale
+        expr: sum by (cluster, mirror) (kmirrord_findings{code=~"DISCOVERY_STALE|SYNC_STALE|SYNC_UNKNOWN"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Topic discovery or a sync of mirror {{ $labels.mirror }} does not succeed, so new topics, configs or group offsets may
+            be missing after a failover
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordsyncstale
+
       - alert: KmirrordNotSynced
-        expr: >-
-          sum by (cluster, mirror, reason) (kmirrord_not_synced{reason=~
-          "BEGINNING_LOST|DESTINATION_UNAUTHORIZED|INVALID_VALUE|OTHER_KIND|REFUSED|ROUND_FAILED|SOURCE_UNAUTHORIZED|UNREADABLE"}) > 0
+        expr: sum by (cluster, mirror, reason) (kmirrord_findings{code="NOT_SYNCED"}) > 0
         for: 1h
         labels:
           severity: warning
@@ -113,7 +147,7 @@ groups:
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordnotsynced
 
       - alert: KmirrordWrittenAtSource
-        expr: sum by (cluster, mirror) (kmirrord_not_synced{reason="WRITTEN_AT_SOURCE"}) > 0
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="WRITTEN_AT_SOURCE"}) > 0
         for: 5m
         labels:
           severity: warning
@@ -142,6 +176,16 @@ groups:
         annotations:
           summary: No daemon{{ with $labels.cluster }} of cluster {{ . }}{{ end }} is reachable; replication may have stopped
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordalldaemonsdown
+
+      - alert: KmirrordNotScraped
+        expr: absent(up{job="kmirrord"})
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Prometheus has no target in the job kmirrord, so no other alert on mirrors can fire
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordnotscraped
 
       - alert: KmirrordPartitionsUnowned
         expr: sum by (cluster, mirror) (kmirrord_partitions_unowned) > 0

@@ -6,7 +6,8 @@ tests:
   - name: a mirror that works, and one that was failed over, are quiet
     interval: 1m
     input_series:
-      - series: 'up{job="kmirrord",instance="e1:9464"}'
+      - &scraped
+        series: 'up{job="kmirrord",instance="e1:9464"}'
         values: '1x300'
       - series: 'kmirrord_build_info{instance="e1:9464",version="1"}'
         values: '1x300'
@@ -70,13 +71,14 @@ tests:
         values: '1e9x300'
     promql_expr_test:
       - eval_time: 30m
-        expr: ALERTS{alertname!="KmirrordGap"}
+        expr: ALERTS
       - eval_time: 4h
         expr: ALERTS
 
   - name: KmirrordBehind
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_mirror_lag_max_seconds{mirror="west",instance="e1:9464"}'
         values: '300x5 301x10'
       - series: 'kmirrord_partition_lag_seconds{topic="orders",partition="3",mirror="west",instance="e1:9464"}'
@@ -101,6 +103,7 @@ tests:
   - name: KmirrordSourceAway
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_source_away_seconds{mirror="west",instance="e1:9464"}'
         values: '0 0 60 120 180'
     promql_expr_test:
@@ -115,6 +118,7 @@ tests:
   - name: KmirrordPartitionsFailed
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_partitions{state="FAILED",mirror="west",instance="e1:9464"}'
         values: '0 0 2x20'
       - series: 'kmirrord_partitions_expected{mirror="west",instance="e1:9464"}'
@@ -128,9 +132,27 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordPartitionsFailed",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
+  - name: KmirrordTopicMissing
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="TOPIC_MISSING",reason="EXISTS_AT_DESTINATION",mirror="west",instance="e1:9464"}'
+        values: '_ _ 1x4 stale'
+      - series: 'kmirrord_findings{code="TOPIC_MISSING",reason="PARTITIONS_NOT_ADDED",mirror="west",instance="e1:9464"}'
+        values: '_x7 1x20'
+    promql_expr_test:
+      - eval_time: 11m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 12m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordTopicMissing",alertstate="firing",mirror="west",severity="critical"}'
+            value: 1
+
   - name: KmirrordPartitionsNotOpening
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_partitions{state="STOPPING",mirror="west",instance="e1:9464"}'
         values: '0 0 2x20'
       - series: 'kmirrord_partitions_expected{mirror="west",instance="e1:9464"}'
@@ -147,6 +169,7 @@ tests:
   - name: KmirrordPartitionsStuck
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_partitions{state="PREPARING",mirror="west",instance="e1:9464"}'
         values: '0 0 2x20'
       - series: 'kmirrord_partitions_expected{mirror="west",instance="e1:9464"}'
@@ -163,6 +186,7 @@ tests:
   - name: KmirrordCopyIncomplete
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_mirror_lag_unknown_partitions{mirror="west",instance="e1:9464"}'
         values: '0 0 2x70'
     promql_expr_test:
@@ -174,9 +198,25 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordCopyIncomplete",alertstate="firing",mirror="west",severity="warning"}'
             value: 1
 
+  - name: KmirrordLagUnconfirmed
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="LAG_UNKNOWN",mirror="west",instance="e1:9464"}'
+        values: '_ _ 3x20'
+    promql_expr_test:
+      - eval_time: 11m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 12m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordLagUnconfirmed",alertstate="firing",mirror="west",severity="warning"}'
+            value: 1
+
   - name: KmirrordCopyDiffers
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_copy_differences{mirror="west",instance="e1:9464"}'
         values: '0x5 1x10'
       - series: 'kmirrord_copy_differences{mirror="west",instance="e2:9464"}'
@@ -193,8 +233,11 @@ tests:
   - name: KmirrordGap
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_gap_offsets_total{mirror="west",instance="e1:9464"}'
         values: '_x6 250x90'
+      - series: 'kmirrord_bridge_linked{instance="e1:9464"}'
+        values: '1x100'
     promql_expr_test:
       - eval_time: 5m
         expr: ALERTS{alertstate="firing"}
@@ -207,9 +250,63 @@ tests:
       - eval_time: 70m
         expr: ALERTS
 
+  - name: one failed scrape does not report an old gap again
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_gap_offsets_total{mirror="west",instance="e1:9464"}'
+        values: '250x69 stale 250x100'
+      - series: 'kmirrord_bridge_linked{instance="e1:9464"}'
+        values: '1x69 stale 1x100'
+      - series: 'process_start_time_seconds{instance="e1:9464"}'
+        values: '-86400x69 stale -86400x100'
+    promql_expr_test:
+      - eval_time: 71m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 130m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 131m
+        expr: ALERTS{alertstate="firing"}
+
+  - name: a long outage of the scrapes does not report an old gap again
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_gap_offsets_total{mirror="west",instance="e1:9464"}'
+        values: '250x69 stale _x89 250x100'
+      - series: 'kmirrord_bridge_linked{instance="e1:9464"}'
+        values: '1x69 stale _x89 1x100'
+      - series: 'process_start_time_seconds{instance="e1:9464"}'
+        values: '-86400x69 stale _x89 -86400x100'
+    promql_expr_test:
+      - eval_time: 161m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 200m
+        expr: ALERTS{alertstate="firing"}
+
+  - name: a gap that a daemon finds before its first scrape is reported
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_gap_offsets_total{mirror="west",instance="e1:9464"}'
+        values: '_x120 250x100'
+      - series: 'kmirrord_bridge_linked{instance="e1:9464"}'
+        values: '_x120 1x100'
+      - series: 'process_start_time_seconds{instance="e1:9464"}'
+        values: '_x120 7190x100'
+    promql_expr_test:
+      - eval_time: 181m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 121m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordGap",alertstate="firing",mirror="west",severity="warning"}'
+            value: 1
+
   - name: KmirrordGroupsNotSynced
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_group_sync_age_seconds{mirror="west",instance="e1:9464"}'
         values: '10 300 360'
     promql_expr_test:
@@ -221,10 +318,30 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordGroupsNotSynced",alertstate="firing",mirror="west",severity="warning"}'
             value: 1
 
+  - name: KmirrordSyncStale
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="SYNC_STALE",reason="groups",mirror="west",instance="e1:9464"}'
+        values: '_ _ 1x4 stale'
+      - series: 'kmirrord_findings{code="SYNC_UNKNOWN",reason="groups",mirror="west",instance="e2:9464"}'
+        values: '_x7 1x2 stale'
+      - series: 'kmirrord_findings{code="DISCOVERY_STALE",reason="NODES_UNKNOWN",mirror="west",instance="e2:9464"}'
+        values: '_x10 1x20'
+    promql_expr_test:
+      - eval_time: 16m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 17m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordSyncStale",alertstate="firing",mirror="west",severity="warning"}'
+            value: 1
+
   - name: KmirrordNotSynced
     interval: 1m
     input_series:
-      - series: 'kmirrord_not_synced{reason="REFUSED",mirror="west",instance="e1:9464"}'
+      - *scraped
+      - series: 'kmirrord_findings{code="NOT_SYNCED",reason="LOG_UNREADABLE",mirror="west",instance="e1:9464"}'
         values: '0 0 1x70'
     promql_expr_test:
       - eval_time: 61m
@@ -232,13 +349,14 @@ tests:
       - eval_time: 62m
         expr: ALERTS{alertstate="firing"}
         exp_samples:
-          - labels: 'ALERTS{alertname="KmirrordNotSynced",alertstate="firing",mirror="west",reason="REFUSED",severity="warning"}'
+          - labels: 'ALERTS{alertname="KmirrordNotSynced",alertstate="firing",mirror="west",reason="LOG_UNREADABLE",severity="warning"}'
             value: 1
 
   - name: KmirrordWrittenAtSource
     interval: 1m
     input_series:
-      - series: 'kmirrord_not_synced{reason="WRITTEN_AT_SOURCE",mirror="west",instance="e1:9464"}'
+      - *scraped
+      - series: 'kmirrord_findings{code="WRITTEN_AT_SOURCE",reason="WRITTEN_AT_SOURCE",mirror="west",instance="e1:9464"}'
         values: '0 0 1x20'
     promql_expr_test:
       - eval_time: 6m
@@ -281,9 +399,26 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordAllDaemonsDown",alertstate="firing",cluster="east",severity="critical"}'
             value: 1
 
+  - name: KmirrordNotScraped
+    interval: 1m
+    input_series:
+      - series: 'up{job="kmirrord",instance="e1:9464"}'
+        values: '1 1 stale'
+      - series: 'up{job="node",instance="e1:9100"}'
+        values: '1x30'
+    promql_expr_test:
+      - eval_time: 6m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 7m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordNotScraped",alertstate="firing",job="kmirrord",severity="critical"}'
+            value: 1
+
   - name: KmirrordPartitionsUnowned
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_partitions_unowned{mirror="west",instance="e1:9464"}'
         values: '0 0 2x20'
     promql_expr_test:
@@ -298,6 +433,7 @@ tests:
   - name: KmirrordNoCoordinator
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_partitions{state="MIRRORING",mirror="west",instance="e1:9464"}'
         values: '6x30'
       - series: 'kmirrord_partitions_expected{mirror="west",instance="e1:9464"}'
@@ -314,6 +450,7 @@ tests:
   - name: KmirrordBridgeDown
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_bridge_connected{instance="e1:9464"}'
         values: '1x30'
       - series: 'kmirrord_bridge_linked{instance="e1:9464"}'
@@ -330,6 +467,7 @@ tests:
   - name: KmirrordStateTopic
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_state_topic_healthy{instance="e1:9464"}'
         values: '1 1 0x20'
     promql_expr_test:
@@ -345,6 +483,7 @@ tests:
   - name: KmirrordCertificateExpires
     interval: 1m
     input_series:
+      - *scraped
       - series: >-
           kmirrord_certificate_expiry_timestamp_seconds{used_for="source west",file="/etc/kmirrord/secrets/west.pem",instance="e1:9464"}
         values: '1213200x70 1800x20'
@@ -378,6 +517,7 @@ tests:
   - name: KmirrordDiskFillsUp
     interval: 1m
     input_series:
+      - *scraped
       - series: 'kmirrord_build_info{instance="e1:9464",version="1"}'
         values: '1x300'
       - series: 'node_filesystem_avail_bytes{instance="e1:9100",fstype="ext4",mountpoint="/var/lib/kafka"}'

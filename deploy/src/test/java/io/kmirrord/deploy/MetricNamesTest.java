@@ -32,7 +32,7 @@ final class MetricNamesTest {
 
     private static final Pattern WORD = Pattern.compile("\\b([A-Z][A-Z_]+)\\b");
     private static final Pattern CODE = Pattern.compile("\\b([A-Z]+(?:_[A-Z]+)+)\\b");
-    private static final Pattern REASONS = Pattern.compile("\\breason=~? ?\"([A-Z_|]+)");
+    private static final Pattern REASONS = Pattern.compile("\\b(?:reason|code)=~? ?\"([A-Z_|]+)");
 
     private final Map<String, Set<String>> labels = new HashMap<>();
 

@@ -65,8 +65,8 @@ final class DashboardsAndAlertsIT {
             "kmirrord mirror, 13 Failures, A",
             "kmirrord mirror, 14 Not synced, A");
 
-    /** Metrics that begin with the first gap, or the first thing that cannot be synced. */
-    private static final Set<String> SINCE_TROUBLE = Set.of("kmirrord_gap_offsets_total", "kmirrord_not_synced");
+    /** Metrics that begin with the first gap, or the first finding. */
+    private static final Set<String> SINCE_TROUBLE = Set.of("kmirrord_gap_offsets_total", "kmirrord_findings");
 
     private static final Pattern METRIC = Pattern.compile("\\bkmirrord_\\w+");
 
@@ -127,7 +127,8 @@ final class DashboardsAndAlertsIT {
                 CLUSTERS.dir().resolve("prometheus"),
                 fixture.daemons().beside(1).httpAddress().orElseThrow()));
         assertThat(Poll.until(
-                        SOON, () -> !series("kmirrord_group_sync_age_seconds").isEmpty()))
+                        SOON,
+                        () -> !series("kmirrord_group_offsets_committed > 0").isEmpty()))
                 .as("offsets of groups are synced: %s", fixture.daemonLogs())
                 .isTrue();
     }
@@ -181,6 +182,7 @@ final class DashboardsAndAlertsIT {
             METRIC.matcher(query).results().forEach(name -> metrics.put(name.group(), name.group()));
         }
         assertThat(metrics).hasSizeGreaterThan(10);
+        Poll.until(SOON, () -> empty(metrics).equals(SINCE_TROUBLE));
         assertThat(empty(metrics)).isEqualTo(SINCE_TROUBLE);
     }
 
