@@ -91,7 +91,7 @@ final class Coordination implements AutoCloseable {
         ClusterGroups groups = new AdminGroups(GroupType.CONSUMER, shared);
         ClusterGroups shares = new AdminGroups(GroupType.SHARE, shared);
         Function<String, GroupCommits> commits =
-                mirror -> new ProducerCommits(config.destination().client(), idOfGroups(stateTopic, mirror));
+                mirror -> new ProducerCommits(config.destination().client(), admin, idOfGroups(stateTopic, mirror));
         mirrors = new MirrorCoordinator(new CoordinatorParts(
                 node,
                 topic,

@@ -5,10 +5,8 @@ import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupCommits;
 import io.kmirrord.daemon.sync.groups.GroupList;
-import io.kmirrord.daemon.sync.groups.UnfitCommitException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,8 +25,6 @@ public final class FakeCommits implements GroupCommits {
     private boolean closed;
     private Runnable beforeCommit = () -> {};
     private Set<String> denied = Set.of();
-    private Set<String> unfit = Set.of();
-    private final Set<String> leftOut = new HashSet<>();
 
     /** @param holder who holds the id, shared by all that want it */
     public FakeCommits(FakeGroups groups, AtomicReference<Object> holder) {
@@ -44,11 +40,6 @@ public final class FakeCommits implements GroupCommits {
     /** Refuses commits of groups from now on, as of ones that may not be written. */
     public synchronized void deny(Set<String> groups) {
         denied = Set.copyOf(groups);
-    }
-
-    /** Ends the hold at the first commit of each of these groups, as a producer of Kafka does, and refuses it from then on. */
-    public synchronized void unfit(Set<String> groups) {
-        unfit = Set.copyOf(groups);
     }
 
     public synchronized List<Map<String, Map<TopicPartition, OffsetAndMetadata>>> commits() {
@@ -85,17 +76,11 @@ public final class FakeCommits implements GroupCommits {
             holds = false;
             return CompletableFuture.failedFuture(new IllegalStateException("fenced"));
         }
-        for (String group : asked.keySet()) {
-            if (unfit.contains(group) && leftOut.add(group)) {
-                holds = false;
-                return CompletableFuture.failedFuture(new UnfitCommitException(group, "unexpected"));
-            }
-        }
         Map<String, CommitRefusal> refused = new HashMap<>();
         asked.forEach((group, offsets) -> {
             if (groups.kind(group) == GroupList.Kind.ACTIVE) {
                 refused.put(group, CommitRefusal.MEMBERS);
-            } else if (denied.contains(group) || leftOut.contains(group)) {
+            } else if (denied.contains(group)) {
                 refused.put(group, CommitRefusal.because("not authorized"));
             } else {
                 offsets.forEach((partition, offset) -> groups.commit(

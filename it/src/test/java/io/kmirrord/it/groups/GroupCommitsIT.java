@@ -8,16 +8,18 @@ import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.ProducerCommits;
-import io.kmirrord.daemon.sync.groups.UnfitCommitException;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
+import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -52,10 +54,11 @@ class GroupCommitsIT {
 
     @BeforeAll
     static void start() {
-        cluster = CLUSTERS.start("one", KafkaCluster.builder());
+        cluster = CLUSTERS.start("three", Sites.destination().property("offsets.topic.num.partitions", "50"));
         places = CLUSTERS.manage(new Places(cluster));
         Records.create(cluster, "t", 1, 1);
         Records.write(cluster, PARTITION, 100, 10);
+        places.commit("g-first", PARTITION, 1);
     }
 
     @AfterAll
@@ -64,7 +67,8 @@ class GroupCommitsIT {
     }
 
     private static ProducerCommits commits(String id) {
-        return CLUSTERS.manage(new ProducerCommits(Map.of("bootstrap.servers", cluster.bootstrapServers()), id));
+        return CLUSTERS.manage(
+                new ProducerCommits(Map.of("bootstrap.servers", cluster.bootstrapServers()), places.admin(), id));
     }
 
     private static Map<String, Map<TopicPartition, OffsetAndMetadata>> at(long offset, String... groups) {
@@ -149,17 +153,27 @@ class GroupCommitsIT {
     void whatAConsumerHasToReadIsAskedForOfMoreGroupsThanFitIntoOneTransaction() {
         ProducerCommits commits = commits("many");
         commits.begin().join();
-        String[] many = new String[250];
-        for (int i = 0; i < many.length; i++) {
-            many[i] = "g-many-" + i;
+        for (int count : List.of(1_000, 10_000)) {
+            String[] many = IntStream.range(0, count)
+                    .mapToObj(n -> "g-" + count + "-" + n)
+                    .toArray(String[]::new);
+            long startNanos = System.nanoTime();
+            assertThat(commits.commit(at(7, many)).join()).isEmpty();
+            long committedNanos = System.nanoTime();
+            Map<TopicPartition, CommittedOffset> expected = Map.of(PARTITION, new CommittedOffset(7, 0, "note"));
+            assertThat(Poll.until(SOON, () -> {
+                        GroupOffsets offsets = groups().offsets(Set.of(many)).join();
+                        return offsets.offsets().size() == count
+                                && offsets.offsets().values().stream().allMatch(expected::equals);
+                    }))
+                    .isTrue();
+            System.out.printf(
+                    "%d groups: committed in %d ms, read in %d ms, load average %.1f%n",
+                    count,
+                    Duration.ofNanos(committedNanos - startNanos).toMillis(),
+                    Duration.ofNanos(System.nanoTime() - committedNanos).toMillis(),
+                    ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         }
-        assertThat(commits.commit(at(7, many)).join()).isEmpty();
-        List.of(many).forEach(group -> awaitCommitted(group, 7));
-        var offsets = groups().offsets(Set.of(many)).join();
-        assertThat(offsets.failed()).isEmpty();
-        assertThat(offsets.offsets()).hasSize(many.length);
-        assertThat(offsets.offsets().values())
-                .allMatch(ofGroup -> ofGroup.equals(Map.of(PARTITION, new CommittedOffset(7, 0, "note"))));
         assertThat(groups().ranges(Set.of(PARTITION)).join()).isEqualTo(Map.of(PARTITION, new LogRange(0, 100)));
     }
 
@@ -174,16 +188,8 @@ class GroupCommitsIT {
                 // Longer than offset.metadata.max.bytes, which the source may have set higher.
                 "g-note", Map.of(PARTITION, new OffsetAndMetadata(10, "x".repeat(5_000)), other, sound));
         ProducerCommits commits = commits("unfit");
-        Map<String, CommitRefusal> refused = null;
-        // One for the group without a name, one for the other as a whole, one for its topic.
-        for (int attempt = 0; refused == null && attempt <= 3; attempt++) {
-            commits.begin().join();
-            try {
-                refused = commits.commit(wanted).join();
-            } catch (CompletionException e) {
-                assertThat(e).hasCauseInstanceOf(UnfitCommitException.class);
-            }
-        }
+        commits.begin().join();
+        Map<String, CommitRefusal> refused = commits.commit(wanted).join();
         assertThat(refused).containsOnlyKeys("", "g-note");
         awaitCommitted("g-sound", 10);
         assertThat(Poll.until(SOON, () -> places.offset("g-note", other) == 10)).isTrue();

@@ -20,11 +20,10 @@ public interface GroupCommits extends AutoCloseable {
     boolean holds();
 
     /**
-     * Commits, each group whole or not at all.
+     * Commits. Offsets that the destination rejects do not affect other groups, or the group's other topics.
      *
      * @return the groups that were refused: one that has members by now, one that our principal may not write; fails when
-     *     nothing more is to be committed under this hold: fenced, or not known; with {@link UnfitCommitException} if all
-     *     but the offsets of one group can be committed after another beginning
+     *     nothing more is to be committed under this hold: fenced, or not known
      */
     CompletableFuture<Map<String, CommitRefusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits);
 

@@ -3,7 +3,6 @@ package io.kmirrord.daemon.sync.groups;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.Rounds;
@@ -117,8 +116,7 @@ public final class GroupSync implements AutoCloseable {
         GroupRound seen = null;
         replaced = Set.of();
         try {
-            // The next attempt decides again, and skips the offsets that made the producer fail.
-            Ended done = Calls.again(UnfitCommitException.class, () -> attempt(true));
+            Ended done = attempt(true);
             seen = done.round();
             return ended(done);
         } finally {

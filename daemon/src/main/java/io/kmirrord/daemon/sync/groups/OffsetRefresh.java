@@ -3,7 +3,6 @@ package io.kmirrord.daemon.sync.groups;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.StateName;
@@ -65,8 +64,7 @@ final class OffsetRefresh {
             long interval = await(parts.destination()::retention).toMillis() / PART;
             dueMs = nowMs + (first ? Math.min(interval, FIRST.toMillis()) : interval);
             if (!first) {
-                Calls.again(
-                        UnfitCommitException.class, () -> refresh(pair -> round == null || round.mayBeAtSource(pair)));
+                refresh(pair -> round == null || round.mayBeAtSource(pair));
             }
         } catch (RuntimeException e) {
             dueMs = nowMs + AGAIN.toMillis();
@@ -77,14 +75,13 @@ final class OffsetRefresh {
         }
     }
 
-    /** Returns how many groups were committed. */
-    private int refresh(Predicate<Pair> which) {
+    private void refresh(Predicate<Pair> which) {
         // Taken over first, as by a round: a stop that comes after the reads has this commit refused.
         await(parts.commits()::begin);
         GroupFacts facts = parts.facts();
         GroupSettings settings = facts.settings();
         if (settings == null) {
-            return 0;
+            return;
         }
         ClusterGroups here = parts.destination();
         GroupScope scope = new GroupScope(settings);
@@ -92,7 +89,7 @@ final class OffsetRefresh {
         GroupOffsets present = await(() -> here.offsets(StopRound.wanted(scope, local)));
         Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = unchanged(facts, present, which);
         if (commits.isEmpty()) {
-            return 0;
+            return;
         }
         Map<String, CommitRefusal> refused = await(() -> parts.commits().commit(commits));
         LOG.debug(
@@ -100,7 +97,6 @@ final class OffsetRefresh {
                 parts.state().mirror(),
                 commits.size(),
                 refused.size());
-        return commits.size() - refused.size();
     }
 
     private static Map<String, Map<TopicPartition, OffsetAndMetadata>> unchanged(

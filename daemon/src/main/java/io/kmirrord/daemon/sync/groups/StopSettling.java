@@ -15,12 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,12 +33,14 @@ import org.slf4j.LoggerFactory;
  * previous sync first. An offset above the log end would skip the first local records. Partitions that stop together
  * are settled together.
  *
- * <p>A stop never waits for it longer than its patience: coordinators that are down would hold up a failover. What is not
- * settled then is logged. Thread-safe.
+ * <p>A stop never waits for it longer than its patience, plus some time for each group that must be moved: coordinators that
+ * are down would hold up a failover. What is not settled then is logged. Thread-safe.
  */
 public final class StopSettling {
     private static final Logger LOG = LoggerFactory.getLogger(StopSettling.class);
     private static final long AGAIN_NANOS = 200_000_000;
+    private static final Duration PER_GROUP = Duration.ofMillis(5);
+    private static final int MOST_GROUPS_WAITED_FOR = 10_000;
 
     private final GroupType type;
     private final StateTopic topic;
@@ -113,8 +118,9 @@ public final class StopSettling {
     private final class Settling implements AutoCloseable {
         private final String mirror;
         private final Set<TopicPartition> partitions;
-        private final long endNanos = System.nanoTime() + patience.toNanos();
-        /** The same for all attempts: it knows which offsets are not accepted. */
+        private final long startNanos = System.nanoTime();
+        private Duration allowed = patience;
+        private boolean fenced;
         private @Nullable GroupCommits holder;
 
         private Settling(String mirror, Set<TopicPartition> partitions) {
@@ -125,14 +131,20 @@ public final class StopSettling {
         private void run() {
             String problem = "no response yet";
             while (leftNanos() > 0) {
+                long attemptNanos = System.nanoTime();
+                long pauseNanos = AGAIN_NANOS;
                 try {
                     attempt();
                     return;
                 } catch (RuntimeException | Error e) {
                     Throwable reason = e instanceof NoAnswerException failed ? failed.reason() : e;
                     problem = reason instanceof TimeoutException ? problem : Problems.text(reason);
+                    if (reason instanceof ProducerFencedException || reason instanceof InvalidProducerEpochException) {
+                        // Another daemon is settling its partitions. An immediate retry would fence it in turn.
+                        pauseNanos += ThreadLocalRandom.current().nextLong(1 + 2 * (System.nanoTime() - attemptNanos));
+                    }
                 }
-                LockSupport.parkNanos(Math.min(AGAIN_NANOS, leftNanos()));
+                LockSupport.parkNanos(Math.min(pauseNanos, leftNanos()));
             }
             LOG.warn(
                     "mirror {}: offsets of {} (partitions: {}) were not finalized within {} s; the partitions"
@@ -140,13 +152,13 @@ public final class StopSettling {
                     mirror,
                     type.subject(),
                     partitions.size(),
-                    patience.toSeconds(),
+                    allowed.toSeconds(),
                     problem,
                     partitions);
         }
 
         private long leftNanos() {
-            return endNanos - System.nanoTime();
+            return allowed.toNanos() - (System.nanoTime() - startNanos);
         }
 
         private <T> T await(CompletableFuture<T> answer) {
@@ -154,12 +166,23 @@ public final class StopSettling {
         }
 
         private void attempt() {
-            await(fence.apply(mirror));
-            Found found = check();
+            if (!fenced) {
+                await(fence.apply(mirror));
+                fenced = true;
+            }
+            Optional<GroupScope> scope = facts().map(facts -> scope(facts.settings()));
+            if (scope.isEmpty()) {
+                return;
+            }
+            GroupList local = await(groups.list(scope.get()));
+            Found found = check(scope.get(), local);
             if (!found.commits().isEmpty()) {
+                Duration needed = patience.plus(
+                        PER_GROUP.multipliedBy(Math.min(found.commits().size(), MOST_GROUPS_WAITED_FOR)));
+                allowed = needed.compareTo(allowed) > 0 ? needed : allowed;
                 holder = holder == null ? commits.apply(mirror) : holder;
                 await(holder.begin());
-                found = check();
+                found = check(scope.get(), local);
                 Map<String, CommitRefusal> refused = await(holder.commit(found.commits()));
                 if (!refused.isEmpty()) {
                     LOG.warn("mirror {}: group offsets remain outside the log's offset range: {}", mirror, refused);
@@ -170,13 +193,15 @@ public final class StopSettling {
             }
         }
 
-        private Found check() {
-            Optional<GroupFacts> facts = await(topic.readToEnd(view -> GroupFacts.read(view, mirror, type)));
+        private Optional<GroupFacts> facts() {
+            return await(topic.readToEnd(view -> GroupFacts.read(view, mirror, type)));
+        }
+
+        private Found check(GroupScope scope, GroupList local) {
+            Optional<GroupFacts> facts = facts();
             if (facts.isEmpty()) {
                 return new Found(Map.of(), List.of());
             }
-            GroupScope scope = scope(facts.get().settings());
-            GroupList local = await(groups.list(scope));
             GroupOffsets present = await(groups.offsets(StopRound.wanted(scope, local)));
             LogRanges logs = await(groups.logs(touched(present)));
             return new Found(

@@ -137,7 +137,7 @@ final class GroupSyncTest {
 
     @Test
     void groupsThatCannotBeCommittedKeepNoOtherFromBeingSynced() {
-        commits.unfit(Set.of("", "odd"));
+        commits.deny(Set.of("", "odd"));
         for (String group : List.of("", "g", "odd", "zulu")) {
             site.source.commit(group, A0, at(50, 3));
         }

@@ -52,7 +52,7 @@ final class StopSettlingTest {
                 },
                 mirror -> {
                     FakeCommits holder = site.commits();
-                    holder.unfit(unfit);
+                    holder.deny(unfit);
                     holders.add(holder);
                     return holder;
                 },
@@ -130,13 +130,14 @@ final class StopSettlingTest {
         assertThat(site.here.committed("late", A0)).isEqualTo(at(100, -1));
         site.here.noLog(A1);
         CompletableFuture<Void> second = settling(Duration.ofSeconds(30)).settle(MIRROR, A1);
-        int before = fenced.get();
-        assertThat(Poll.until(Duration.ofSeconds(10), () -> fenced.get() > before))
+        int before = site.here.rangesAsked();
+        assertThat(Poll.until(Duration.ofSeconds(10), () -> site.here.rangesAsked() > before + 1))
                 .isTrue();
         assertThat(second).isNotDone();
         site.here.log(A1, 0, 40);
         done(second);
         assertThat(site.here.committed("g", A1)).isEqualTo(at(40, -1));
+        assertThat(fenced).as("retries do not fence other daemons' stops").hasValue(2);
     }
 
     @Test
