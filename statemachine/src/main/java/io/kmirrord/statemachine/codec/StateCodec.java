@@ -286,6 +286,11 @@ public final class StateCodec {
                     "revision", LongNode.valueOf(value.path("partitions").size() + (long) cuts.size()));
             value.putIfAbsent("cutsOwed", mapper.createArrayNode());
             value.putIfAbsent("ownPlaces", mapper.createArrayNode());
+            for (JsonNode owed : value.path("cutsOwed")) {
+                if (owed instanceof ObjectNode one) {
+                    one.putIfAbsent("seen", LongNode.valueOf(-1));
+                }
+            }
         }
     }
 

@@ -184,7 +184,7 @@ final class StateCodecTest {
                                 5,
                                 List.of(0, 1),
                                 List.of("orders-0/17-12-7"),
-                                List.of(new CutOwed("g", 0, 60)),
+                                List.of(new CutOwed("g", 0, 60, 90)),
                                 List.of("h"),
                                 2_600)),
                 new StateRecord(

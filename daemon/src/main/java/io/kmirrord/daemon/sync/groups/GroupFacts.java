@@ -8,6 +8,7 @@ import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -41,7 +42,7 @@ record GroupFacts(
         Map<TopicPartition, StateName> states,
         Map<TopicPartition, Long> chosenStarts,
         Map<TopicPartition, List<Cut>> cuts,
-        Map<Pair, Long> owed,
+        Map<Pair, CutOwed> owed,
         Map<String, RecordValue.GroupSync> synced,
         List<RecordKey> outdated,
         Map<RecordKey.SyncReport, RecordValue.SyncReport> reports) {
@@ -75,8 +76,8 @@ record GroupFacts(
         return new GroupFacts(settings, generations, left, chosenStarts, cuts, owed, synced, outdated, reports);
     }
 
-    /** A cut that left the log's end at an offset. */
-    record Cut(String salvageId, long to) {}
+    /** A cut that left the log's end at {@code to}; it was at {@code end} before. */
+    record Cut(String salvageId, long to, long end) {}
 
     /** The lowest of those that a group has not followed in a partition, -1 if there is none. */
     long cutTo(Pair pair) {
@@ -84,8 +85,22 @@ record GroupFacts(
                 .mapToLong(Cut::to)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        long to = Math.min(open, owed.getOrDefault(pair, Long.MAX_VALUE));
+        CutOwed owes = owed.get(pair);
+        long to = owes == null ? open : Math.min(open, owes.to());
         return to == Long.MAX_VALUE ? -1 : to;
+    }
+
+    /**
+     * Returns whether a group has unfollowed cuts but committed its offset after all of them, so that it is the group's
+     * progress in the present log: the log had never reached the offset before, or the offset has changed since a round
+     * read it. An offset above the high watermark is a position in the records that were cut.
+     */
+    boolean progressed(Pair pair, long offset, long highWatermark) {
+        CutOwed owes = owed.get(pair);
+        return cutTo(pair) >= 0
+                && offset <= highWatermark
+                && (owes == null || (owes.seen() >= 0 && owes.seen() != offset))
+                && cuts.getOrDefault(pair.partition(), List.of()).stream().allMatch(cut -> offset > cut.end());
     }
 
     /** Returns the group sync record of a topic. */
@@ -142,11 +157,13 @@ record GroupFacts(
         });
     }
 
-    private static Map<Pair, Long> owed(Map<String, RecordValue.GroupSync> synced) {
-        Map<Pair, Long> owed = new HashMap<>();
+    private static Map<Pair, CutOwed> owed(Map<String, RecordValue.GroupSync> synced) {
+        Map<Pair, CutOwed> owed = new HashMap<>();
         synced.forEach((topic, sync) -> sync.cutsOwed()
                 .forEach(one -> owed.merge(
-                        new Pair(one.group(), new TopicPartition(topic, one.partition())), one.to(), Math::min)));
+                        new Pair(one.group(), new TopicPartition(topic, one.partition())),
+                        one,
+                        (first, second) -> first.to() <= second.to() ? first : second)));
         return owed;
     }
 
@@ -161,7 +178,7 @@ record GroupFacts(
                     && !followed.contains(key.salvageId())) {
                 cuts.computeIfAbsent(
                                 new TopicPartition(salvage.topic(), salvage.partition()), name -> new ArrayList<>())
-                        .add(new Cut(key.salvageId(), salvage.fromOffset()));
+                        .add(new Cut(key.salvageId(), salvage.fromOffset(), salvage.endOffset()));
             }
         });
         return cuts;

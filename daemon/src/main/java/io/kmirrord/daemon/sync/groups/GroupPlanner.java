@@ -39,6 +39,10 @@ final class GroupPlanner {
         outcomes.put(pair, outcome);
     }
 
+    void owesNoCut(Pair pair) {
+        outcomes.computeIfPresent(pair, (same, outcome) -> new Outcome(outcome.status(), outcome.theirs(), -1));
+    }
+
     void active(Pair pair) {
         skip(
                 "group",

@@ -27,7 +27,7 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>A cut is followed once all group coordinators have listed their groups and the log was seen. Groups above it that have members, or
  * were refused, or could not be read for the time being, are named in the record, and the cut stays open for them alone until
- * one is seen clamped, below it, as at the source, or gone. A group that our principal may not read here cannot be committed
+ * one is seen clamped, below it, as at the source, with a later commit, or gone. A group that our principal may not read here cannot be committed
  * either, and does not count.
  */
 final class GroupRecords {
@@ -57,7 +57,7 @@ final class GroupRecords {
         TopicPartition partition = pair.partition();
         if (outcome.cutTo() >= 0 && !done(pair, outcome)) {
             owing.computeIfAbsent(partition, name -> new ArrayList<>())
-                    .add(new CutOwed(pair.group(), partition.partition(), outcome.cutTo()));
+                    .add(new CutOwed(pair.group(), partition.partition(), outcome.cutTo(), seen(pair)));
         }
         if (outcome.theirs() >= 0 && hasOwnPlace(pair, outcome)) {
             own.computeIfAbsent(partition.topic(), name -> new HashSet<>()).add(pair.group());
@@ -112,7 +112,10 @@ final class GroupRecords {
         TreeSet<Integer> begun = new TreeSet<>(before.partitions());
         List<String> followed = new ArrayList<>(before.cutsFollowed());
         TreeSet<CutOwed> owed = new TreeSet<>(IN_ORDER);
-        before.cutsOwed().stream().filter(one -> isStillOwed(topic, one)).forEach(owed::add);
+        before.cutsOwed().stream()
+                .filter(one -> isStillOwed(topic, one))
+                .map(one -> withSeen(topic, one))
+                .forEach(owed::add);
         for (int number : mirroring) {
             TopicPartition partition = new TopicPartition(topic, number);
             if (!plan.undecided().contains(partition)) {
@@ -139,6 +142,19 @@ final class GroupRecords {
         return round.isUnread(one.group()) || round.present(pair.group(), pair.partition()) != null;
     }
 
+    private CutOwed withSeen(String topic, CutOwed one) {
+        Pair pair = new Pair(one.group(), new TopicPartition(topic, one.partition()));
+        // Without a decision, a changed offset is evidence that a later round still needs.
+        return plan.outcomes().containsKey(pair)
+                ? new CutOwed(one.group(), one.partition(), one.to(), seen(pair))
+                : one;
+    }
+
+    private long seen(Pair pair) {
+        CommittedOffset ours = round.present(pair.group(), pair.partition());
+        return ours == null ? -1 : ours.offset();
+    }
+
     private void follow(TopicPartition partition, List<String> followed, Set<CutOwed> owed) {
         List<GroupFacts.Cut> cuts = facts.cuts().getOrDefault(partition, List.of());
         if (cuts.isEmpty() || !round.local().problems().isEmpty()) {
@@ -148,8 +164,8 @@ final class GroupRecords {
         then.addAll(owing.getOrDefault(partition, List.of()));
         round.present()
                 .unreadNow()
-                .forEach(group ->
-                        then.add(new CutOwed(group, partition.partition(), facts.cutTo(new Pair(group, partition)))));
+                .forEach(group -> then.add(
+                        new CutOwed(group, partition.partition(), facts.cutTo(new Pair(group, partition)), -1)));
         owed.stream().filter(one -> !then.contains(one)).forEach(then::add);
         if (then.size() <= MOST_OWED) {
             owed.clear();

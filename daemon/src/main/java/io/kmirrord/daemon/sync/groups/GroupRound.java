@@ -157,15 +157,17 @@ record GroupRound(
     private void decide(GroupPlanner planner, Pair pair, LogRange range, GroupMemory memory) {
         CommittedOffset theirs = committed(pair.group(), pair.partition());
         CommittedOffset ours = present(pair.group(), pair.partition());
+        boolean progressed = ours != null && facts.progressed(pair, ours.offset(), range.end());
+        long last = theirs == null ? -1 : memory.last(facts, pair, theirs, ours);
         GroupOffset decision = GroupOffset.decide(new GroupOffset.Situation(
                 StateName.MIRRORING,
                 range.start(),
                 range.end(),
                 value(theirs),
                 value(ours),
-                theirs == null ? -1 : memory.last(facts, pair, theirs, ours),
+                progressed && theirs != null && last < 0 ? theirs.offset() : last,
                 isActive(pair.group()),
-                facts.cutTo(pair)));
+                progressed ? -1 : facts.cutTo(pair)));
         if (theirs != null && theirs.offset() > range.end()) {
             planner.aheadOfCopy(pair, theirs.offset() - range.end());
         }
@@ -174,6 +176,9 @@ record GroupRound(
             planner.outcome(pair, outcome(pair, OffsetStatus.COMMITTED));
         } else if (decision instanceof GroupOffset.Leave leave) {
             leave(planner, pair, leave.reason());
+        }
+        if (progressed) {
+            planner.owesNoCut(pair);
         }
     }
 

@@ -64,6 +64,6 @@ final class StopRound {
                 new GroupOffset.Committed(ours.offset(), ours.leaderEpoch()),
                 -1,
                 false,
-                facts.cutTo(pair)));
+                facts.progressed(pair, ours.offset(), range.end()) ? -1 : facts.cutTo(pair)));
     }
 }

@@ -140,7 +140,8 @@ final class GroupProgressTest {
         site.cut(A0, 7, 60);
         assertThat(round().stream().map(one -> one.name() + " " + one.reason()))
                 .contains("used GROUP_ACTIVE", "denied REFUSED");
-        assertThat(recorded().cutsOwed()).containsExactly(new CutOwed("denied", 0, 60), new CutOwed("used", 0, 60));
+        assertThat(recorded().cutsOwed())
+                .containsExactly(new CutOwed("denied", 0, 60, 90), new CutOwed("used", 0, 60, 90));
         assertThat(site.here.committed("clamped", A0)).isEqualTo(at(60, -1));
         site.here.commit("clamped", A0, at(95, 3));
         site.here.kind("below", GroupList.Kind.EMPTY);
@@ -171,7 +172,7 @@ final class GroupProgressTest {
         site.here.delete("gone");
         site.cut(A0, 7, 40);
         round();
-        assertThat(recorded().cutsOwed()).containsExactly(new CutOwed("used", 0, 40));
+        assertThat(recorded().cutsOwed()).containsExactly(new CutOwed("used", 0, 40, 90));
         assertThat(recorded().cutsFollowed()).hasSize(2);
     }
 

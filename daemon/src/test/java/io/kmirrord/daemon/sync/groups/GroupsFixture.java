@@ -65,6 +65,11 @@ final class GroupsFixture {
     }
 
     void cut(TopicPartition partition, long generation, long to) {
+        cut(partition, generation, to, 100);
+    }
+
+    /** Truncates a log that ended at {@code end}. */
+    void cut(TopicPartition partition, long generation, long to, long end) {
         String id = partition + "/" + generation + "-5-" + to;
         topic.put(
                 new RecordKey.Salvage(MIRROR, id),
@@ -77,7 +82,7 @@ final class GroupsFixture {
                         SalvageReason.ULE_RECOVERY,
                         "source",
                         to,
-                        to + 4,
+                        end,
                         1,
                         4,
                         100,

@@ -98,14 +98,19 @@ final class StopSettlingTest {
     }
 
     @Test
-    @DisplayName("Stale group offsets: a group that owes a cut is clamped to it, and no other")
+    @DisplayName("Stale group offsets: a group that owes a cut is clamped to it, unless it has committed since")
     void owedCutsAreFollowed() {
         site.here.commit("owes", A1, at(30, 3));
         site.here.commit("other", A1, at(30, 3));
         site.topic.put(
                 new RecordKey.GroupSync(MIRROR, "a", 7),
                 new RecordValue.GroupSync(
-                        1, List.of(0, 1), List.of(), List.of(new CutOwed("owes", 1, 20)), List.of(), 0));
+                        1,
+                        List.of(0, 1),
+                        List.of(),
+                        List.of(new CutOwed("owes", 1, 20, 30), new CutOwed("other", 1, 20, 25)),
+                        List.of(),
+                        0));
         done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
         assertThat(site.here.committed("owes", A1)).isEqualTo(at(20, -1));
         assertThat(site.here.committed("other", A1)).isEqualTo(at(30, 3));
