@@ -19,6 +19,7 @@ import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -68,9 +69,16 @@ class TopicConfigsIT {
         fixture.mirrors().awaitState(fixture.mirror(), topic, 1, StateName.MIRRORING, SOON);
     }
 
+    /** Omits the timestamp limit that every topic of a source before Kafka 4 gets. */
+    private static Map<String, String> own(String topic) {
+        Map<String, String> own = new HashMap<>(here.own(topic));
+        own.remove("message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
+        return own;
+    }
+
     private static void awaitHere(String topic, Map<String, String> configs) {
-        assertThat(Poll.until(SOON, () -> here.own(topic).equals(configs)))
-                .as(() -> here.own(topic) + " instead of " + configs + "\n" + fixture.notSynced() + "\n"
+        assertThat(Poll.until(SOON, () -> own(topic).equals(configs)))
+                .as(() -> own(topic) + " instead of " + configs + "\n" + fixture.notSynced() + "\n"
                         + fixture.daemonLogs())
                 .isTrue();
     }
@@ -97,7 +105,9 @@ class TopicConfigsIT {
     void setChangedRemovedOverriddenExcluded() {
         mirrored("rows", Map.of("retention.ms", DAY, "flush.ms", "5", "segment.ms", DAY, "max.message.bytes", "70000"));
         Map<String, String> created = Map.of("retention.ms", DAY, "segment.ms", HOUR, "max.message.bytes", "70000");
-        assertThat(here.own("rows")).as("from the first byte on").isEqualTo(created);
+        assertThat(own("rows")).as("from the first byte on").isEqualTo(created);
+        assertThat(here.own("rows").containsKey("message.timestamp.after.max.ms"))
+                .isEqualTo(fixture.source().version().compareTo(KafkaVersion.parse("4.0.0")) < 0);
 
         there.set("rows", Map.of("compression.type", "gzip", "max.message.bytes", "80000", "min.insync.replicas", "1"));
         here.set("rows", Map.of("flush.messages", "7", "flush.ms", "9"));
@@ -134,7 +144,7 @@ class TopicConfigsIT {
                 .as("Kafka 4 accepts no segments this small, as a source neither")
                 .isLessThan(KafkaVersion.parse("4.0.0"));
         mirrored("small-segments", Map.of("segment.bytes", "20000", "retention.ms", DAY));
-        assertThat(here.own("small-segments")).isEqualTo(Map.of("retention.ms", DAY, "segment.ms", HOUR));
+        assertThat(own("small-segments")).isEqualTo(Map.of("retention.ms", DAY, "segment.ms", HOUR));
         Records.write(fixture.source(), "small-segments", 1, 10);
         fixture.awaitMirrored(List.of("small-segments"));
         awaitReported("config small-segments segment.bytes cannot be set to 20000 on the destination");
@@ -160,7 +170,7 @@ class TopicConfigsIT {
         // The rest of it did not wait.
         awaitHere("mistaken", Map.of("cleanup.policy", "compact", "segment.ms", HOUR, "max.message.bytes", "70000"));
         assertThat(memory("mistaken").shrinks()).containsKey("cleanup.policy");
-        assertThat(here.own("shrinks")).containsEntry("retention.ms", DAY);
+        assertThat(own("shrinks")).containsEntry("retention.ms", DAY);
         there.set("mistaken", Map.of("cleanup.policy", "compact"));
         assertThat(Poll.until(SOON, () -> memory("mistaken").shrinks().isEmpty()))
                 .isTrue();
@@ -168,8 +178,8 @@ class TopicConfigsIT {
                 Console.at(fixture.destination(), "config", fixture.mirror(), "--set", "source.shrink.delay.ms=100");
         assertThat(shorter.exitCode()).as(shorter.err()).isEqualTo(ExitCode.OK);
         awaitHere("shrinks", Map.of("retention.ms", HOUR, "segment.ms", HOUR));
-        assertThat(here.own("mistaken")).containsEntry("cleanup.policy", "compact");
-        assertThat(here.own("events")).doesNotContainKey("cleanup.policy");
+        assertThat(own("mistaken")).containsEntry("cleanup.policy", "compact");
+        assertThat(own("events")).doesNotContainKey("cleanup.policy");
     }
 
     @Test

@@ -22,16 +22,13 @@ public record ConfigSettings(
     /** Of a topic whose records may lie elsewhere than in its log. */
     public static final String REMOTE_STORAGE = "remote.storage.enable";
 
-    /** Configs that are never synced: those of the source cluster, as the KIP lists them, and those that Kafka 4 removed. */
+    /** Configs that are never synced: those of the source cluster, and those that Kafka 4 removed. */
     private static final Set<String> NEVER = Set.of(
             "follower.replication.throttled.replicas",
             "leader.replication.throttled.replicas",
             "message.downconversion.enable",
             "message.format.version",
-            "message.timestamp.after.max.ms",
-            "message.timestamp.before.max.ms",
             "message.timestamp.difference.max.ms",
-            "message.timestamp.type",
             "min.insync.replicas",
             "unclean.leader.election.enable");
 

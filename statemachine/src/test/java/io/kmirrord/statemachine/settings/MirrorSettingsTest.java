@@ -95,7 +95,7 @@ final class MirrorSettingsTest {
                         "flush.ms", "1",
                         "cleanup.policy", "compact",
                         "min.insync.replicas", "1",
-                        "message.timestamp.type", "CreateTime",
+                        "message.timestamp.difference.max.ms", "1",
                         "unclean.leader.election.enable", "true",
                         "remote.storage.enable", "true",
                         "leader.replication.throttled.replicas", "*")))

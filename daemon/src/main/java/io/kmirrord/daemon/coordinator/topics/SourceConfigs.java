@@ -10,6 +10,7 @@ import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.SourceClosedException;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.sync.configs.TimestampConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,8 @@ record SourceConfigs(Map<String, Map<String, String>> configs, Map<String, Strin
         for (String name : names) {
             ConfigAnswer answer = answers.get(name);
             if (answer != null && answer.configs() != null) {
-                Map<String, String> own = new HashMap<>(answer.configs().own());
+                Map<String, String> own = TimestampConfigs.withInherited(
+                        answer.configs(), here == null ? Map.of() : here.inherited(), Set.of());
                 own.keySet().removeIf(key -> here != null && !here.knows(key));
                 configs.put(name, own);
             } else {

@@ -40,7 +40,10 @@ final class ConfigPlanner {
         if (now.source().isTrue(UNCLEAN_ELECTION)) {
             skipped.add(ConfigNotes.uncleanElection(now.topic(), now.supportsUncleanElection()));
         }
-        Map<String, String> wanted = settings.wanted(now.source().own());
+        Set<String> local = new HashSet<>(now.here().own().keySet());
+        local.removeAll(now.memory().set().keySet());
+        Map<String, String> wanted = settings.wanted(
+                TimestampConfigs.withInherited(now.source(), now.here().inherited(), local));
         Set<String> keys = new TreeSet<>(wanted.keySet());
         keys.addAll(now.memory().set().keySet());
         if (needsLargeSegments(wanted.get(SEGMENT_BYTES))) {

@@ -6,6 +6,7 @@ import io.kmirrord.daemon.sync.configs.ConfigReason;
 import io.kmirrord.daemon.sync.configs.ConfigSituation;
 import io.kmirrord.daemon.sync.configs.ConfigValues;
 import io.kmirrord.daemon.sync.configs.InheritedConfig;
+import io.kmirrord.daemon.sync.configs.TimestampConfigs;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.view.Skipped;
@@ -49,6 +50,12 @@ public final class ConfigComparison {
             return List.of();
         }
         ConfigPlan plan = ConfigPlan.of(now);
+        // A timestamp config that was set to the source's default has the same value on both sides.
+        keys.removeIf(key -> !there.containsKey(key)
+                && !now.settings().overrides().containsKey(key)
+                && TimestampConfigs.KEYS.contains(key)
+                && !plan.change().removed().contains(key)
+                && ConfigValues.same(plan.memory().set().get(key), own.get(key)));
         List<Difference> found = new ArrayList<>();
         for (String key : keys) {
             String name = now.topic() + " " + key;

@@ -4,12 +4,16 @@ package io.kmirrord.daemon.sync.diff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.FakeConfigs;
+import io.kmirrord.daemon.sync.configs.ConfigPlan;
 import io.kmirrord.daemon.sync.configs.ConfigSituation;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Difference.Kind;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.settings.ConfigSettings.OnShrink;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -133,5 +137,22 @@ final class ConfigComparisonTest {
             assertThat(one.note()).startsWith("INHERITED_LESS: the destination retains less data than the source; ");
             assertThat(one.intended()).isFalse();
         });
+    }
+
+    @Test
+    void aTimestampLimitThatEqualsTheDefaultOfTheSourceIsNoDifference() throws SettingsException {
+        String key = "message.timestamp.after.max.ms";
+        ConfigSituation now = new ConfigSituation(
+                "t",
+                new TopicConfigs(Map.of(), Map.of(key, "7")),
+                new TopicConfigs(Map.of(key, "7"), Map.of(key, "3600000")),
+                MirrorSettings.parse(Map.of("source.profile", "west")).configs(),
+                false,
+                new RecordValue.ConfigSync(1, Map.of(key, "7"), Map.of(), false, 0),
+                false,
+                Map.of(),
+                0);
+        assertThat(ConfigPlan.of(now).change().isEmpty()).isTrue();
+        assertThat(ConfigComparison.of(now, true, Map.of())).isEmpty();
     }
 }
