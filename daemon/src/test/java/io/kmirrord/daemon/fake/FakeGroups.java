@@ -33,6 +33,8 @@ public final class FakeGroups implements ClusterGroups {
     private final Set<TopicPartition> growing = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
     private final Map<String, Set<TopicPartition>> assigned = new HashMap<>();
+    private final FakeConfigs configs = new FakeConfigs();
+    private final Set<String> configurable = new HashSet<>();
     private List<String> hidden = List.of();
     private @Nullable RuntimeException failure;
     private int rangesAsked;
@@ -129,7 +131,7 @@ public final class FakeGroups implements ClusterGroups {
     @Override
     public synchronized CompletableFuture<GroupList> list(GroupScope scope) {
         return failure == null
-                ? CompletableFuture.completedFuture(new GroupList(kinds, problems, hidden))
+                ? CompletableFuture.completedFuture(new GroupList(kinds, problems, hidden, configurable))
                 : CompletableFuture.failedFuture(failure);
     }
 
@@ -211,5 +213,15 @@ public final class FakeGroups implements ClusterGroups {
         Map<String, Set<TopicPartition>> found = new HashMap<>(assigned);
         found.keySet().retainAll(groups);
         return CompletableFuture.completedFuture(found);
+    }
+
+    /** Makes a group one of a protocol that group configs apply to. */
+    public synchronized void configurable(String group) {
+        configurable.add(group);
+    }
+
+    @Override
+    public FakeConfigs configs() {
+        return configs;
     }
 }

@@ -120,7 +120,7 @@ class GroupListingIT {
 
     private static GroupList list(Admin admin, String include) {
         return groups(admin, GroupType.CONSUMER)
-                .list(new GroupScope(new GroupSettings(List.of(include), List.of(), 1_000)))
+                .list(new GroupScope(new GroupSettings(List.of(include), List.of(), 1_000, true)))
                 .join();
     }
 

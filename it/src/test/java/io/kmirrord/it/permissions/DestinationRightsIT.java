@@ -130,7 +130,10 @@ class DestinationRightsIT {
 
     static Stream<AclBinding> rightsOfDaemons() {
         return AclCommands.resource("destination-rights.txt").stream()
-                .filter(acl -> acl.entry().principal().equals("User:" + SecuredDestination.DAEMONS));
+                .filter(acl -> acl.entry().principal().equals("User:" + SecuredDestination.DAEMONS))
+                // The group of this test is a classic group, which has no configs.
+                .filter(acl -> acl.pattern().resourceType() != ResourceType.GROUP
+                        || acl.entry().operation() == AclOperation.READ);
     }
 
     @ParameterizedTest

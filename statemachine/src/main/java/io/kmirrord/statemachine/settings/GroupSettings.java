@@ -10,8 +10,9 @@ import java.util.List;
  * @param includes group ids and RE2 patterns of whole ids
  * @param excludes the same, stronger
  * @param intervalMs between two rounds
+ * @param configs group configs are synced too
  */
-public record GroupSettings(List<String> includes, List<String> excludes, long intervalMs) {
+public record GroupSettings(List<String> includes, List<String> excludes, long intervalMs, boolean configs) {
     public GroupSettings {
         includes = List.copyOf(includes);
         excludes = List.copyOf(excludes);
@@ -21,7 +22,8 @@ public record GroupSettings(List<String> includes, List<String> excludes, long i
         return new GroupSettings(
                 reader.get(MirrorSetting.GROUPS_INCLUDE),
                 reader.get(MirrorSetting.GROUPS_EXCLUDE),
-                reader.get(MirrorSetting.GROUPS_INTERVAL));
+                reader.get(MirrorSetting.GROUPS_INTERVAL),
+                reader.get(MirrorSetting.GROUPS_CONFIGS));
     }
 
     static List<String> list(String text) {

@@ -125,6 +125,10 @@ public final class MirrorSetting {
             "Interval between group offset syncs. After a failover, consumers reprocess the records that"
                     + " they consumed since the last sync");
 
+    static final Setting<Boolean> GROUPS_CONFIGS = TABLE.flag(
+            "groups.configs.sync.enabled",
+            true,
+            "Whether [group configs](consumer-groups.md#group-configs) are synced and compared");
     static final Setting<Map<String, String>> TOPIC_CONFIG =
             TABLE.prefixed("topic.config.", "Overrides the [topic config](topic-configs.md) KEY on the destination");
     static final Setting<Set<String>> TOPIC_PROPERTIES_EXCLUDE = TABLE.optional(

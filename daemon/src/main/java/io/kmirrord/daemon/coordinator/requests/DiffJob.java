@@ -45,8 +45,8 @@ public record DiffJob(
     private static final Duration MARGIN = Duration.ofSeconds(1);
     /** Of one reading. */
     private static final Duration AT_MOST = Duration.ofSeconds(20);
-    /** Readings one after the other: topics of the source, groups there, groups here. */
-    private static final int IN_A_ROW = 3;
+    /** Readings one after the other: topics of the source, groups there, groups here, their configs. */
+    private static final int IN_A_ROW = 4;
 
     private static final DiffCodec CODEC = new DiffCodec();
 

@@ -16,6 +16,7 @@ import io.kmirrord.daemon.sync.configs.ConfigSituation;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.sync.diff.AclComparison;
 import io.kmirrord.daemon.sync.diff.ConfigComparison;
+import io.kmirrord.daemon.sync.diff.GroupConfigComparison;
 import io.kmirrord.daemon.sync.diff.GroupReading;
 import io.kmirrord.daemon.sync.diff.Part;
 import io.kmirrord.daemon.sync.diff.QuotaComparison;
@@ -216,11 +217,25 @@ record DiffReads(
         Reading<GroupReading> theirs = there(source -> GroupReading.of(source.groups(), scope));
         Reading<GroupReading> ours =
                 Reading.of(() -> GroupReading.of(calls.parts().groups(), scope), limit);
-        return Reading.compare(
+        Part offsets = Reading.compare(
                 Subject.GROUPS,
                 theirs,
                 ours,
                 (there, here) -> GroupReading.compare(there, here, states, facts.groupNotes(), syncing, intervalMs));
+        if (!settings.groups().configs()
+                || theirs.value() == null
+                || theirs.value().list().configurable().isEmpty()) {
+            return offsets;
+        }
+        Reading<Part> configs = there(source -> GroupConfigComparison.of(
+                List.of(
+                        new GroupConfigComparison.Sides(
+                                source.groups(), calls.parts().groups()),
+                        new GroupConfigComparison.Sides(
+                                source.shareGroups(), calls.parts().shares())),
+                scope,
+                states.keySet()));
+        return offsets.and(configs.compared(Subject.GROUPS, Side.SOURCE, Function.identity()));
     }
 
     private Part acls(MirrorSettings settings) {

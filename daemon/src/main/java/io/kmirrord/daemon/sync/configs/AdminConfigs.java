@@ -30,13 +30,22 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Topic configs by Kafka's Admin client, some topics in a request.
+ * Topic or group configs by Kafka's Admin client, some topics or groups in a request.
  *
  * @param admin made or given with each question; not closed here
+ * @param type of the resources
  */
-public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements ClusterConfigs {
+public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResource.Type type)
+        implements ClusterConfigs {
     private static final int AT_ONCE = 200;
     private static final String MIN_IN_SYNC = "min.insync.replicas";
+    private static final Set<ConfigEntry.ConfigSource> OWN =
+            Set.of(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG);
+
+    /** For topics. */
+    public AdminConfigs(Supplier<CompletableFuture<Admin>> admin) {
+        this(admin, ConfigResource.Type.TOPIC);
+    }
 
     @Override
     public CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> topics) {
@@ -56,7 +65,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements 
      * Leaves out what would do harm: each change of min.insync.replicas makes the controller forget which replicas may lead a
      * partition that has none in sync (KIP-966), and it would stay without a leader for good.
      */
-    private static CompletableFuture<Map<String, ConfigRefusal>> safely(
+    private CompletableFuture<Map<String, ConfigRefusal>> safely(
             Admin admin, List<String> topics, Map<String, ConfigChange> changes) {
         Set<String> delicate = topics.stream()
                 .filter(topic -> Objects.requireNonNull(changes.get(topic)).concerns(MIN_IN_SYNC))
@@ -103,7 +112,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements 
         });
     }
 
-    private static CompletableFuture<Map<String, ConfigAnswer>> describe(Admin admin, List<String> topics) {
+    private CompletableFuture<Map<String, ConfigAnswer>> describe(Admin admin, List<String> topics) {
         Map<ConfigResource, KafkaFuture<Config>> requested = admin.describeConfigs(
                         resources(topics), new DescribeConfigsOptions().includeSynonyms(true))
                 .values();
@@ -113,7 +122,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements 
                 refusal -> new ConfigAnswer(null, refusal));
     }
 
-    private static CompletableFuture<Map<String, ConfigRefusal>> change(
+    private CompletableFuture<Map<String, ConfigRefusal>> change(
             Admin admin, List<String> topics, Map<String, ConfigChange> changes) {
         Map<ConfigResource, Collection<AlterConfigOp>> wanted = new HashMap<>();
         resources(topics).forEach(resource -> {
@@ -132,10 +141,8 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements 
         return answers(admin.incrementalAlterConfigs(wanted).values(), done -> Optional.empty(), refusal -> refusal);
     }
 
-    private static List<ConfigResource> resources(List<String> topics) {
-        return topics.stream()
-                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
-                .toList();
+    private List<ConfigResource> resources(List<String> topics) {
+        return topics.stream().map(topic -> new ConfigResource(type, topic)).toList();
     }
 
     /** Waits for all of them; an answer that is of no topic's own making fails the whole. */
@@ -176,7 +183,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements 
         Map<String, String> inherited = new HashMap<>();
         for (ConfigEntry entry : config.entries()) {
             String value = entry.value();
-            if (entry.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
+            if (!OWN.contains(entry.source())) {
                 inherited.put(entry.name(), value == null ? "" : value);
                 continue;
             }
@@ -190,7 +197,7 @@ public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin) implements 
 
     private static String inherited(ConfigEntry entry) {
         for (ConfigEntry.ConfigSynonym synonym : entry.synonyms()) {
-            if (synonym.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG && synonym.value() != null) {
+            if (!OWN.contains(synonym.source()) && synonym.value() != null) {
                 return synonym.value();
             }
         }

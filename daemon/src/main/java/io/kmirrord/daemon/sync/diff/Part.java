@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync.diff;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Unread;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Outcome for one subject, or for a part of it. Immutable. */
 public record Part(List<Difference> differences, List<Unread> unread) {
@@ -20,5 +21,13 @@ public record Part(List<Difference> differences, List<Unread> unread) {
     /** One of which nothing could be compared. */
     public static Part unread(List<Unread> unread) {
         return new Part(List.of(), unread);
+    }
+
+    /** Returns both parts as one. */
+    public Part and(Part other) {
+        return new Part(
+                Stream.concat(differences.stream(), other.differences().stream())
+                        .toList(),
+                Stream.concat(unread.stream(), other.unread().stream()).toList());
     }
 }

@@ -103,7 +103,7 @@ public final class UnreadTexts {
         return "grant " + right + " to " + principal(side);
     }
 
-    private static String principal(Side side) {
+    static String principal(Side side) {
         return side == Side.SOURCE ? "the mirror's principal on the source" : "the daemons' principal";
     }
 }

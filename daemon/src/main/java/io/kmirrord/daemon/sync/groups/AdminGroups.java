@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import static org.apache.kafka.common.GroupType.CLASSIC;
+
+import io.kmirrord.daemon.sync.configs.AdminConfigs;
+import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
@@ -88,7 +92,7 @@ public final class AdminGroups implements ClusterGroups {
             // is reported with the consumer groups.
             return together
                     ? evidence.list(listing, scope)
-                            .thenApply(list -> new GroupList(list.groups(), list.problems(), List.of()))
+                            .thenApply(list -> new GroupList(list.groups(), list.problems(), List.of(), list.configurable()))
                     : listing.list();
         });
     }
@@ -118,7 +122,11 @@ public final class AdminGroups implements ClusterGroups {
                                 .map(problem -> String.valueOf(problem.getMessage()))
                                 .distinct()
                                 .toList();
-                        return new GroupList(kinds, problems, List.of());
+                        Set<String> configurable = groups.stream()
+                        .filter(group -> group.type().orElse(CLASSIC) != CLASSIC)
+                        .map(GroupListing::groupId)
+                        .collect(Collectors.toSet());
+                return new GroupList(kinds, problems, List.of(), configurable);
                     });
         }
 
@@ -297,6 +305,11 @@ public final class AdminGroups implements ClusterGroups {
                     }
                     return assigned;
                 });
+    }
+
+    @Override
+    public ClusterConfigs configs() {
+        return new AdminConfigs(admin, ConfigResource.Type.GROUP);
     }
 
     @Override

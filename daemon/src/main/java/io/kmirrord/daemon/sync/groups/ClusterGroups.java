@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,9 @@ public interface ClusterGroups {
      * of Kafka Connect, and groups that our principal may not describe are left out.
      */
     CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups);
+
+    /** Returns the configs of groups, by group id. */
+    ClusterConfigs configs();
 
     /** Asks leaders where logs begin; one that does not answer in some seconds failed. */
     CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions);

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.groups;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The groups of a cluster. Immutable.
@@ -11,8 +12,10 @@ import java.util.Map;
  * @param problems why some coordinators did not list theirs for the time being
  * @param hidden entries of {@code groups.include} whose groups the cluster may omit because our principal lacks a
  *     permission; if there are neither problems nor such entries, the list is complete
+ * @param configurable groups of the protocols that group configs apply to: share, consumer and streams
  */
-public record GroupList(Map<String, Kind> groups, List<String> problems, List<String> hidden) {
+public record GroupList(
+        Map<String, Kind> groups, List<String> problems, List<String> hidden, Set<String> configurable) {
     /** Explains an entry of {@link #hidden} on the source. */
     public static final String HIDDEN = "the source does not list groups that the mirror's principal cannot describe,"
             + " so groups that match this entry of groups.include can be missing";
@@ -24,6 +27,12 @@ public record GroupList(Map<String, Kind> groups, List<String> problems, List<St
         groups = Map.copyOf(groups);
         problems = List.copyOf(problems);
         hidden = List.copyOf(hidden);
+        configurable = Set.copyOf(configurable);
+    }
+
+    /** For classic groups. */
+    public GroupList(Map<String, Kind> groups, List<String> problems, List<String> hidden) {
+        this(groups, problems, hidden, Set.of());
     }
 
     /** Returns whether a group that is in scope and not listed is known not to exist. */

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync.groups;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -32,5 +33,16 @@ public record GroupOffsets(
         Set<String> unread = new HashSet<>(failed.keySet());
         unread.removeAll(denied);
         return unread;
+    }
+
+    /** Returns the groups that have an offset in one of some partitions. */
+    public Set<String> in(Predicate<TopicPartition> partitions) {
+        Set<String> groups = new HashSet<>();
+        offsets.forEach((group, committed) -> {
+            if (committed.keySet().stream().anyMatch(partitions)) {
+                groups.add(group);
+            }
+        });
+        return groups;
     }
 }

@@ -60,6 +60,19 @@ record GroupRound(
         return groups;
     }
 
+    /** Groups of the source that have an offset in a MIRRORING partition. */
+    Set<String> followed() {
+        return committed.in(partition -> facts.states().get(partition) == StateName.MIRRORING);
+    }
+
+    /** Followed groups whose configs are synced. A group that is in use on the destination keeps its own. */
+    Set<String> configured() {
+        Set<String> groups = followed();
+        groups.retainAll(source.configurable());
+        groups.removeIf(group -> local.groups().getOrDefault(group, GroupList.Kind.EMPTY) != GroupList.Kind.EMPTY);
+        return groups;
+    }
+
     /** Partitions in which a group is as at the source, of which only the start of the log can ask for more. */
     Set<TopicPartition> settled() {
         return mirroring(this::settled);

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /** The groups that a mirror syncs: by the same rule as topics; excludes are stronger. Immutable. */
 public final class GroupScope {
     /** Every group. */
-    public static final GroupScope ALL = new GroupScope(new GroupSettings(List.of(".*"), List.of(), 0));
+    public static final GroupScope ALL = new GroupScope(new GroupSettings(List.of(".*"), List.of(), 0, false));
 
     private static final String OPERATORS = "\\.^$()[]+?*{";
 

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
+import io.kmirrord.daemon.sync.configs.GroupConfigSync;
 import io.kmirrord.statemachine.GroupOffset;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.view.Skipped;
@@ -35,6 +36,7 @@ public final class GroupSync implements AutoCloseable {
     private final Parts parts;
     private final GroupMemory memory = new GroupMemory();
     private final OffsetRefresh refresh;
+    private final GroupConfigSync configs;
     private final Rounds rounds;
     private final ReportWriter reports;
     /** Topics of this round that were deleted here, and made anew by somebody else. */
@@ -89,6 +91,7 @@ public final class GroupSync implements AutoCloseable {
     public GroupSync(Parts parts) {
         this.parts = parts;
         this.refresh = new OffsetRefresh(parts);
+        this.configs = new GroupConfigSync(parts.state().mirror(), parts.destination().configs());
         this.reports = new ReportWriter(parts.state(), parts.type().subject());
         this.rounds = new Rounds(
                 "mirror " + parts.state().mirror() + ": offsets of "
@@ -143,8 +146,22 @@ public final class GroupSync implements AutoCloseable {
                         GroupPlanner.shown(group),
                         why.hasMembers() ? GroupOffset.Reason.GROUP_ACTIVE.name() : "REFUSED",
                         why.text())));
+        GroupRound round = done.round();
+        if (round != null && settings != null) {
+            skipped.addAll(beyondOffsets(round, settings));
+        }
         status = new Status(status.committed() + offsets, parts.state().nowMs());
         reports.skipped(done.facts().reports(), skipped);
+        return skipped;
+    }
+
+    /** Syncs and checks what else the groups of a round depend on. */
+    private List<Skipped> beyondOffsets(GroupRound round, GroupSettings settings) {
+        List<Skipped> skipped = new ArrayList<>();
+        Set<String> configured = settings.configs() ? round.configured() : Set.of();
+        if (!configured.isEmpty()) {
+            skipped.addAll(configs.run(parts.source().get().configs(), configured));
+        }
         return skipped;
     }
 

@@ -60,7 +60,8 @@ final class ListingEvidence {
             return new GroupList(
                     list.groups(),
                     Stream.concat(problems.stream(), list.problems().stream()).toList(),
-                    hidden);
+                    hidden,
+                    list.configurable());
         }
     }
 

@@ -83,7 +83,7 @@ class ListingEvidenceTest {
     }
 
     private static GroupScope scope(List<String> includes, List<String> excludes) {
-        return new GroupScope(new GroupSettings(includes, excludes, 1_000));
+        return new GroupScope(new GroupSettings(includes, excludes, 1_000, true));
     }
 
     private GroupList list(String... includes) {
