@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.FencePhase;
 import io.kmirrord.statemachine.FenceSeen;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Settings;
+import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
@@ -22,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds what is known of partitions whose leadership began. Thread-safe. */
 final class LeadershipLookup {
-    /** Kafka Streams deletes the records of such topics all the time, as soon as it has read them. */
-    private static final String PURGED = "-repartition";
-
     private final EngineParts parts;
     private final CompactedTopics compacted;
 
@@ -94,6 +92,6 @@ final class LeadershipLookup {
     /** Returns the state machine's settings for a topic. */
     Settings settings(MirrorInfo info, String topic) {
         Settings settings = info.settings(compacted.isCompacted(topic));
-        return topic.endsWith(PURGED) ? settings.withShrinkDelayMs(0) : settings;
+        return StreamsTopics.isPurged(topic) ? settings.withShrinkDelayMs(0) : settings;
     }
 }

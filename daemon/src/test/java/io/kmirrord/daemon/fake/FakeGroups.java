@@ -35,6 +35,7 @@ public final class FakeGroups implements ClusterGroups {
     private final Map<String, Set<TopicPartition>> assigned = new HashMap<>();
     private final FakeConfigs configs = new FakeConfigs();
     private final Set<String> configurable = new HashSet<>();
+    private Set<String> topics = Set.of();
     private List<String> hidden = List.of();
     private @Nullable RuntimeException failure;
     private int rangesAsked;
@@ -223,5 +224,15 @@ public final class FakeGroups implements ClusterGroups {
     @Override
     public FakeConfigs configs() {
         return configs;
+    }
+
+    /** Sets the topics that the cluster lists. */
+    public synchronized void listTopics(String... names) {
+        topics = Set.of(names);
+    }
+
+    @Override
+    public synchronized CompletableFuture<Set<String>> topics() {
+        return CompletableFuture.completedFuture(topics);
     }
 }

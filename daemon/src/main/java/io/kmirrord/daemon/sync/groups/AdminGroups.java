@@ -92,7 +92,8 @@ public final class AdminGroups implements ClusterGroups {
             // is reported with the consumer groups.
             return together
                     ? evidence.list(listing, scope)
-                            .thenApply(list -> new GroupList(list.groups(), list.problems(), List.of(), list.configurable()))
+                            .thenApply(list ->
+                                    new GroupList(list.groups(), list.problems(), List.of(), list.configurable()))
                     : listing.list();
         });
     }
@@ -123,10 +124,10 @@ public final class AdminGroups implements ClusterGroups {
                                 .distinct()
                                 .toList();
                         Set<String> configurable = groups.stream()
-                        .filter(group -> group.type().orElse(CLASSIC) != CLASSIC)
-                        .map(GroupListing::groupId)
-                        .collect(Collectors.toSet());
-                return new GroupList(kinds, problems, List.of(), configurable);
+                                .filter(group -> group.type().orElse(CLASSIC) != CLASSIC)
+                                .map(GroupListing::groupId)
+                                .collect(Collectors.toSet());
+                        return new GroupList(kinds, problems, List.of(), configurable);
                     });
         }
 
@@ -305,6 +306,11 @@ public final class AdminGroups implements ClusterGroups {
                     }
                     return assigned;
                 });
+    }
+
+    @Override
+    public CompletableFuture<Set<String>> topics() {
+        return admin.get().thenCompose(made -> Answers.future(made.listTopics().names()));
     }
 
     @Override

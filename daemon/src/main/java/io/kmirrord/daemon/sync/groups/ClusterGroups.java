@@ -26,6 +26,9 @@ public interface ClusterGroups {
      */
     CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups);
 
+    /** Asks for the names of the topics that our principal may describe. */
+    CompletableFuture<Set<String>> topics();
+
     /** Returns the configs of groups, by group id. */
     ClusterConfigs configs();
 

@@ -37,6 +37,7 @@ public final class GroupSync implements AutoCloseable {
     private final GroupMemory memory = new GroupMemory();
     private final OffsetRefresh refresh;
     private final GroupConfigSync configs;
+    private final StreamsCheck streams;
     private final Rounds rounds;
     private final ReportWriter reports;
     /** Topics of this round that were deleted here, and made anew by somebody else. */
@@ -91,7 +92,9 @@ public final class GroupSync implements AutoCloseable {
     public GroupSync(Parts parts) {
         this.parts = parts;
         this.refresh = new OffsetRefresh(parts);
-        this.configs = new GroupConfigSync(parts.state().mirror(), parts.destination().configs());
+        this.configs =
+                new GroupConfigSync(parts.state().mirror(), parts.destination().configs());
+        this.streams = new StreamsCheck(parts);
         this.reports = new ReportWriter(parts.state(), parts.type().subject());
         this.rounds = new Rounds(
                 "mirror " + parts.state().mirror() + ": offsets of "
@@ -157,7 +160,7 @@ public final class GroupSync implements AutoCloseable {
 
     /** Syncs and checks what else the groups of a round depend on. */
     private List<Skipped> beyondOffsets(GroupRound round, GroupSettings settings) {
-        List<Skipped> skipped = new ArrayList<>();
+        List<Skipped> skipped = new ArrayList<>(streams.run(round));
         Set<String> configured = settings.configs() ? round.configured() : Set.of();
         if (!configured.isEmpty()) {
             skipped.addAll(configs.run(parts.source().get().configs(), configured));
