@@ -131,7 +131,13 @@ class ExactRightsIT {
                 source.cluster(),
                 AclTable.authorized(KafkaCluster.builder().brokers(1)).property("super.users", Right.ANONYMOUS),
                 List.of(),
-                Map.of("acls.sync.enabled", "true", "acls.include", "topic;exact-.*;*;*;*"));
+                Map.of(
+                        "acls.sync.enabled",
+                        "true",
+                        "acls.include",
+                        "topic;exact-.*;*;*;*",
+                        "groups.include",
+                        PREFIX + ".*"));
         create(source, A);
         fixture.startTopics(List.of("exact-.*"));
         TopicPartition first = new TopicPartition(A, 0);
