@@ -73,12 +73,7 @@ final class GuidesIT {
             assertThat(west.host().ok(west.tool("acls") + "--list")).doesNotContain("DENY");
 
             west.write(FIRST, 50, "after the failback");
-            // The operator repeats this step until replication and the group sync have caught up.
-            Guide.Event caughtUp = () -> {
-                east.awaitSame(west, TOPIC);
-                east.awaitPrinted(MIRRORCTL + "diff west --only topics,groups && echo exit-0", "exit-0");
-            };
-            operator.follow("runbooks/planned-switch.md", Map.of("mirrorctl diff west --only topics,groups", caughtUp));
+            operator.follow("runbooks/planned-switch.md", Map.of());
             east.awaitSame(west, TOPIC);
             east.write(FIRST, 1, "after the switch");
             west.awaitSame(east, TOPIC);

@@ -8,44 +8,52 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Request for a promotion to the daemons, before anything is stopped.
+ * Selects the topics of a promotion, and builds its requests to the coordinator. Pure.
  *
  * @param patterns which topics; empty: all of the mirror
- * @param expiresMs until when the daemons may wait for the end of the lag, wall clock
+ * @param quiet for how long the source must be idle before the stop
  */
-public record PromotePlan(String mirror, TopicPatterns patterns, long expiresMs) {
-
+public record PromotePlan(String mirror, TopicPatterns patterns, Duration quiet) {
     /**
-     * Records to write.
+     * Returns the selected topics that are not stopped, in order.
      *
-     * @param topics that would be stopped
-     * @param request to wait for, empty if everything is stopped already
-     */
-    public record Decision(List<String> topics, List<StateRecord> records, Optional<RecordKey.Request> request) {}
-
-    /**
-     * Decides.
-     *
+     * @param generation topics of a later generation are left out
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES
      */
-    public Decision decide(StateView view, Stamp stamp) {
-        var topics = DesiredStatePlan.matching(MirrorSnapshot.of(view, mirror), patterns).stream()
-                .filter(desired -> desired.state() != Desired.STOPPED)
+    public List<String> topics(StateView view, long generation) {
+        return DesiredStatePlan.matching(MirrorSnapshot.of(view, mirror), patterns).stream()
+                .filter(desired -> desired.state() != Desired.STOPPED && desired.generation() <= generation)
                 .map(StateView.DesiredTopic::topic)
                 .toList();
-        if (topics.isEmpty()) {
-            return new Decision(topics, List.of(), Optional.empty());
-        }
-        var key = new RecordKey.Request(mirror, stamp.operationId());
-        var records = new ArrayList<StateRecord>();
-        records.add(stamp.operation(mirror, DesiredStateVerb.PROMOTE.toString(), topics));
-        records.add(new StateRecord(key, new DaemonRequest.PromoteRequest(topics, expiresMs)));
+    }
+
+    /** Returns whether the mirror has no topic yet, but discovery would start one that matches. */
+    public boolean awaitsTopics(StateView view) {
+        return view.topics(mirror).isEmpty()
+                && !MirrorSnapshot.definition(view, mirror).started().isEmpty();
+    }
+
+    /**
+     * Returns the operation and the request that precede the stop.
+     *
+     * @param expiresMs until when the coordinator may wait, wall clock
+     */
+    public List<StateRecord> beforeStop(StateView view, Stamp stamp, RecordKey.Request key, long expiresMs) {
+        List<StateRecord> records = new ArrayList<>();
+        records.add(stamp.operation(mirror, DesiredStateVerb.PROMOTE.toString(), topics(view, Long.MAX_VALUE)));
+        records.add(request(key, DaemonRequest.PromotionCheck.BEFORE_STOP, expiresMs));
         records.addAll(OpenRequests.forgotten(view, mirror, stamp.nowMs()));
-        return new Decision(topics, records, Optional.of(key));
+        return records;
+    }
+
+    /** Returns a request; the parameters are those of {@link DaemonRequest.PromotionCheck}. */
+    public StateRecord request(RecordKey.Request key, long stoppedMs, long expiresMs) {
+        return new StateRecord(
+                key, new DaemonRequest.PromotionCheck(patterns.texts(), quiet.toMillis(), stoppedMs, expiresMs));
     }
 }

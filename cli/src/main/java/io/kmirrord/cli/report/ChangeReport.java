@@ -9,6 +9,8 @@ import io.kmirrord.cli.progress.PartitionResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Output of commands that change something. Immutable.
@@ -28,6 +30,9 @@ public record ChangeReport(
         Map<String, String> details)
         implements Report {
 
+    /** Key among the details: what a promotion left behind on the source, or why that is unknown. */
+    public static final String LEFT_BEHIND = "left behind";
+
     /** Progress of a command. */
     public enum Phase {
         /** Nothing was written: {@code --dry-run}. */
@@ -40,8 +45,25 @@ public record ChangeReport(
         OUT_OF_TIME
     }
 
+    /** Returns the same with further notes and details. */
+    public ChangeReport with(List<String> moreNotes, Map<String, String> moreDetails) {
+        Map<String, String> all = new TreeMap<>(details);
+        all.putAll(moreDetails);
+        return new ChangeReport(
+                verb,
+                mirror,
+                phase,
+                steps,
+                partitions,
+                Stream.concat(notes.stream(), moreNotes.stream()).toList(),
+                all);
+    }
+
     @Override
     public int exitCode() {
+        if (details.containsKey(LEFT_BEHIND)) {
+            return ExitCode.PARTIAL;
+        }
         if (partitions.stream().allMatch(partition -> partition.arrived() == GoalStatus.YES)) {
             return ExitCode.OK;
         }
@@ -53,7 +75,8 @@ public record ChangeReport(
         return switch (phase) {
             case DRY_RUN -> text + (steps.isEmpty() ? "nothing to do" : "nothing written (--dry-run)");
             case ACKNOWLEDGED -> text + "request written; not waiting for completion (--no-wait)";
-            case ENDED, OUT_OF_TIME -> text + ended();
+            case ENDED, OUT_OF_TIME ->
+                text + ended() + (details.containsKey(LEFT_BEHIND) ? ", but the destination may be incomplete" : "");
         };
     }
 

@@ -28,13 +28,26 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Carries out a plan: writes it, waits for the partitions, and records the result. For one thread.
  *
  * @param awaitsLeaders whether partitions without a leader are waited for
+ * @param review completes the report of a change before it is printed and recorded
  */
-record Change(ClusterVerb verb, ChangeOptions options, String name, String mirror, Stamp stamp, boolean awaitsLeaders) {
+record Change(
+        ClusterVerb verb,
+        ChangeOptions options,
+        String name,
+        String mirror,
+        Stamp stamp,
+        boolean awaitsLeaders,
+        UnaryOperator<ChangeReport> review) {
+    Change(ClusterVerb verb, ChangeOptions options, String name, String mirror, Stamp stamp, boolean awaitsLeaders) {
+        this(verb, options, name, mirror, stamp, awaitsLeaders, UnaryOperator.identity());
+    }
+
     Change(ClusterVerb verb, ChangeOptions options, String name, String mirror, Stamp stamp) {
         this(verb, options, name, mirror, stamp, true);
     }
@@ -142,7 +155,10 @@ record Change(ClusterVerb verb, ChangeOptions options, String name, String mirro
                 shown.put(CutDetails.RECORDS, cut.summary(mirror));
             }
         }
-        return finish(destination, plan, report(plan, phase, results, shown), recorded);
+        ChangeReport reviewed = review.apply(report(plan, phase, results, shown));
+        Optional.ofNullable(reviewed.details().get(ChangeReport.LEFT_BEHIND))
+                .ifPresent(left -> recorded.put(ChangeReport.LEFT_BEHIND, left));
+        return finish(destination, plan, reviewed, recorded);
     }
 
     private int finish(Destination destination, Plan plan, ChangeReport report, Map<String, String> details) {

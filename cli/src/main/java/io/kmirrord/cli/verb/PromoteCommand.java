@@ -3,32 +3,50 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.PromotePlan;
+import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** Stops once the destination has everything (hazards.md#early-promotion). */
+/** Stops once the destination has everything, and compares with the source again (hazards.md#early-promotion). */
 @Command(
         name = "promote",
         description = {
             "Waits for zero lag, then makes the topics writable.",
-            "Use it for a planned switchover. Consumer group offsets are synced a final time before replication stops.",
-            "Stop the producers on the source first. If the lag is not zero when --timeout expires, the command reports"
-                    + " the active producers, replication continues, and the exit code is 8.",
-            "The stop that follows has its own --timeout. On a terminal, prompts for confirmation unless --yes is given."
+            "Use it for a planned switchover, after stopping the producers and consumers on the source. It runs topic discovery, waits until the source is idle, has no open transaction and is fully replicated, syncs group offsets, stops replication, and compares with the source again.",
+            "Every topic, partition or group that would be left behind is named. The exit code is 8 if it is found before the stop, and replication continues; it is 7 if it is found after the stop.",
+            "The wait, the stop and the final comparison each have their own --timeout. On a terminal, prompts for confirmation unless --yes is given."
         })
 final class PromoteCommand extends MirrorVerb {
+    private static final String VERB = DesiredStateVerb.PROMOTE.toString();
     private static final String GOES_ON = "no topic was stopped, and replication continues";
 
     @Mixin
     private TopicOptions topics = new TopicOptions();
+
+    @Option(
+            names = "--quiet-period",
+            paramLabel = "DURATION",
+            description =
+                    "How long the source must receive no writes before the stop; default ${DEFAULT-VALUE}. Choose more than the longest pause of any producer. It is added to --timeout.")
+    private String quietPeriod = PromotionCheck.DEFAULT_QUIET_SECONDS + "s";
 
     @Mixin
     private ChangeOptions change = new ChangeOptions();
@@ -38,71 +56,144 @@ final class PromoteCommand extends MirrorVerb {
 
     @Override
     int run() {
-        var timeout = change.timeout();
+        Duration timeout = change.timeout();
         if (!change.waits()) {
-            throw CliError.CONTRADICTION.with("promote", "--no-wait");
+            throw CliError.CONTRADICTION.with(VERB, "--no-wait");
         }
-        var stamp = context().stamp();
-        var stop = new DesiredStatePlan(DesiredStateVerb.PROMOTE, mirror, topics.patterns());
-        var carried = new Change(this, change, DesiredStateVerb.PROMOTE.toString(), mirror, stamp);
-        var patterns = topics.patterns();
-        try (var destination = open(false)) {
-            var names = destination
-                    .readToEnd(view -> new PromotePlan(mirror, patterns, 0).decide(view, stamp))
-                    .topics();
-            if (!names.isEmpty() && !change.dryRun()) {
+        Stamp stamp = context().stamp();
+        PromotePlan plan = new PromotePlan(mirror, topics.patterns(), Durations.parse(quietPeriod));
+        try (Destination destination = open(false)) {
+            List<String> names = destination.readToEnd(view -> plan.topics(view, Long.MAX_VALUE));
+            if (!change.dryRun() && (!names.isEmpty() || destination.read(plan::awaitsTopics))) {
+                requireCurrentCoordinator(destination);
                 agreement.ask(
                         this,
-                        DesiredStateVerb.PROMOTE.toString(),
+                        VERB,
                         destination,
                         "waits until the replication lag is zero, then stops replication and makes these topics writable on the"
-                                + " destination: "
-                                + Texts.some(names));
-                // The answer may have taken long: the time of the daemons begins now.
-                var promote = new PromotePlan(mirror, patterns, daemonsNowMs(destination) + timeout.toMillis());
-                var decision = destination.readToEnd(view -> promote.decide(view, stamp));
-                destination.write(decision.records());
-                if (decision.request().isPresent()) {
-                    level(destination, carried, decision.request().get(), promote.expiresMs());
-                }
-                names = decision.topics();
+                                + " destination: " + Texts.some(names));
+                long generation = catchUp(destination, plan, stamp, timeout.plus(plan.quiet()));
+                names = destination.readToEnd(view -> plan.topics(view, generation));
             }
-            var compared = Set.copyOf(names);
-            var stopped = stamp.at(context().clock().millis());
-            var exitCode = carried.run(destination, view -> stop.decide(view, stopped, compared));
-            var others = destination
-                    .read(view -> new PromotePlan(mirror, patterns, 0).decide(view, stamp))
-                    .topics();
-            return exitCode == ExitCode.OK && !change.dryRun() && !compared.containsAll(others)
-                    ? ExitCode.PARTIAL
-                    : exitCode;
+            Set<String> compared = Set.copyOf(names);
+            Stamp stopped = stamp.at(context().clock().millis());
+            DesiredStatePlan stop = new DesiredStatePlan(DesiredStateVerb.PROMOTE, mirror, plan.patterns());
+            return new Change(
+                            this,
+                            change,
+                            VERB,
+                            mirror,
+                            stamp,
+                            true,
+                            report -> review(destination, plan, stopped, report))
+                    .run(destination, view -> stop.decide(view, stopped, compared));
         }
     }
 
-    /** Returns when the destination has everything. */
-    private void level(Destination destination, Change carried, RecordKey.Request request, long expiresMs) {
-        var answer = new CoordinatorAnswer(
-                this,
-                DesiredStateVerb.PROMOTE.toString(),
-                message -> List.of(carried.notDone(message)),
-                change.timeout());
-        var outcome = answer.await(destination, carried.waiter(destination, GOES_ON), request, expiresMs);
-        if (outcome.done()) {
-            note("promote " + mirror + ": " + outcome.message());
-            var skipped = outcome.details().getOrDefault("skipped", "");
-            if (!skipped.isEmpty()) {
-                note("promote " + mirror + ": group offsets skipped: " + skipped);
-            }
-            return;
+    /** Returns why the coordinator would ignore the request. One that is only down may return in time. */
+    private Optional<String> olderCoordinator(Destination destination) {
+        return new LiveSource(this)
+                .unserved(destination, PromotionCheck.class)
+                .filter(why -> why.cause() == SurveyResult.Cause.OLDER_DAEMON)
+                .map(SurveyResult.Unavailable::text);
+    }
+
+    private void requireCurrentCoordinator(Destination destination) {
+        Optional<String> older = olderCoordinator(destination);
+        if (older.isPresent()) {
+            throw CliError.LAGGING.withRemedy(
+                    "upgrade the daemons, then retry. Or compare both clusters yourself, then run `mirrorctl stop "
+                            + mirror + "`",
+                    mirror,
+                    older.get());
         }
-        var failure = "LAG".equals(outcome.details().get("code"))
+    }
+
+    /** Returns once the destination has everything, with the highest generation of the topics that were compared. */
+    private long catchUp(Destination destination, PromotePlan plan, Stamp stamp, Duration wait) {
+        Change carried = new Change(this, change, VERB, mirror, stamp);
+        RecordKey.Request key = new RecordKey.Request(mirror, stamp.operationId());
+        // The confirmation may have taken long: the coordinator's time starts now.
+        long expiresMs = daemonsNowMs(destination) + wait.toMillis();
+        destination.write(destination.readToEnd(view -> plan.beforeStop(view, stamp, key, expiresMs)));
+        RecordValue.Outcome outcome = new CoordinatorAnswer(
+                        this, VERB, message -> List.of(carried.notDone(message)), wait)
+                .await(destination, waiter(destination, wait, GOES_ON), key, expiresMs);
+        String generation = outcome.details().getOrDefault(PromotionCheck.GENERATION, "");
+        if (outcome.done() && generation.matches("[0-9]{1,18}")) {
+            note(VERB + " " + mirror + ": " + outcome.message());
+            return Long.parseLong(generation);
+        }
+        CliException failure = "LAG".equals(outcome.details().get("code"))
                 ? CliError.LAGGING.withRemedy(
-                        "stop the producers on the source, then retry. To accept the loss of unreplicated records instead, run"
-                                + " `mirrorctl failover " + mirror
-                                + "`",
+                        "stop the clients on the source and resolve what is listed, then retry. To leave a topic behind, select the others with"
+                                + " --topics, or exclude it. To accept the loss of unreplicated records instead, run `mirrorctl failover "
+                                + mirror + "`",
                         mirror,
                         outcome.message())
-                : CliError.REFUSED_BY_DAEMON.with("promote", mirror, outcome.message(), "");
+                : CliError.REFUSED_BY_DAEMON.with(VERB, mirror, outcome.message(), "");
         throw carried.rejected(destination, failure, outcome.message());
+    }
+
+    private Waiter waiter(Destination destination, Duration wait, String interrupted) {
+        return new Waiter(destination, context().clock(), wait, true, progress(""), interrupted);
+    }
+
+    /** Adds the comparison with the source to the report of the stop. The source is not fenced, so it may have changed. */
+    private ChangeReport review(Destination destination, PromotePlan plan, Stamp stopped, ChangeReport report) {
+        if (report.phase() != ChangeReport.Phase.ENDED) {
+            return report;
+        }
+        RecordValue.Outcome outcome;
+        try {
+            outcome = compareAfterStop(destination, plan, stopped);
+        } catch (CliException e) {
+            outcome = notCompared(e.detail());
+        }
+        if (outcome.done()) {
+            return report.with(
+                    outcome.details()
+                            .getOrDefault(PromotionCheck.NOTES, "")
+                            .lines()
+                            .toList(),
+                    Map.of());
+        }
+        List<String> left = outcome.details()
+                .getOrDefault(PromotionCheck.LEFT_BEHIND, outcome.message())
+                .lines()
+                .toList();
+        return report.with(
+                List.of(
+                        "what to do: stop the clients that still use the source. If no client has written to the destination yet, run `mirrorctl start "
+                                + mirror + "` with the same topics and promote again"),
+                Map.of(ChangeReport.LEFT_BEHIND, String.join("; ", left)));
+    }
+
+    private RecordValue.Outcome compareAfterStop(Destination destination, PromotePlan plan, Stamp stopped) {
+        Optional<String> older = olderCoordinator(destination);
+        if (older.isPresent()) {
+            return notCompared(older.get());
+        }
+        RecordKey.Request key = new RecordKey.Request(mirror, stopped.operationId() + ".after");
+        long expiresMs = daemonsNowMs(destination) + change.timeout().toMillis();
+        destination.write(List.of(plan.request(key, stopped.nowMs(), expiresMs)));
+        return new CoordinatorAnswer(this, VERB, message -> List.of(), change.timeout())
+                .await(
+                        destination,
+                        waiter(
+                                destination,
+                                change.timeout(),
+                                "the topics are stopped; run promote again to compare them with the source"),
+                        key,
+                        expiresMs);
+    }
+
+    private static RecordValue.Outcome notCompared(String why) {
+        return new RecordValue.Outcome(
+                false,
+                "unknown, because the comparison with the source failed: " + why + ". Run promote again to repeat it",
+                -1,
+                0,
+                Map.of());
     }
 }

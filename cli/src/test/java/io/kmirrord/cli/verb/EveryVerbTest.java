@@ -41,7 +41,7 @@ final class EveryVerbTest {
             "pause west",
             "resume west",
             "recover west",
-            "promote west",
+            "promote west --quiet-period 1ms",
             "sync west",
             "verify west",
             "apply -f ../docs/examples/mirrors.yaml",

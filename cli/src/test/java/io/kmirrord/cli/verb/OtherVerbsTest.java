@@ -376,7 +376,7 @@ final class OtherVerbsTest {
             strings = {
                 "start west --topics more --timeout 10ms",
                 "sync west --timeout 10ms",
-                "promote west --timeout 10ms",
+                "promote west --timeout 10ms --quiet-period 1ms",
                 "diff west --timeout 10ms"
             })
     void whatIsRequestedLastsByTheClocksOfTheDaemons(String line) {

@@ -7,57 +7,70 @@ import static io.kmirrord.cli.verb.VerbFixture.west;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class PromoteCommandTest {
+    private static final Outcome LEVEL = outcome(
+            true, "3 partitions have caught up", Map.of(PromotionCheck.GENERATION, Long.toString(Samples.GENERATION)));
+
     private final FakeCluster cluster = west();
 
-    /** Daemons that answer a promotion, and stop what should be stopped. */
-    private void answer(boolean done, String message, Map<String, String> details) {
+    private static Outcome outcome(boolean done, String message, Map<String, String> details) {
+        return new Outcome(done, message, 1, FakeCluster.NOW_MS, details);
+    }
+
+    /** Daemons that answer the checks before and after the stop, null for never, and stop what should be stopped. */
+    private void answer(Outcome before, @Nullable Outcome after) {
+        Surveys.coordinate(cluster);
         cluster.state.react(record -> {
-            if (record.key() instanceof RecordKey.Request request && record.value() != null) {
-                return List.of(new StateRecord(
-                        new RecordKey.RequestOutcome(request.mirror(), request.requestId()),
-                        new RecordValue.Outcome(done, message, 1, FakeCluster.NOW_MS, details)));
+            if (record.key() instanceof RecordKey.Request request && record.value() instanceof PromotionCheck check) {
+                return Stream.ofNullable(check.afterStop() ? after : before)
+                        .map(outcome -> new StateRecord(
+                                new RecordKey.RequestOutcome(request.mirror(), request.requestId()), outcome))
+                        .toList();
             }
             return record.key() instanceof RecordKey.MirrorTopic desired
                     ? Stream.of(0, 1)
                             .filter(partition -> desired.topic().equals("orders") || partition == 0)
-                            .map(partition -> Samples.record(
-                                    "west",
-                                    desired.topic(),
-                                    partition,
-                                    Samples.recorded(StateName.STOPPED, desired.generation(), 20, null, 0, -1)))
+                            .map(partition -> Samples.state("west", desired.topic(), partition, StateName.STOPPED, 20))
                             .toList()
                     : List.of();
         });
     }
 
     @Test
-    void topicsAreStoppedOnceTheDaemonSaysThatEverythingIsHere() {
-        answer(true, "3 partitions have all", Map.of("skipped", "group g: has members"));
-        var run = cluster.run("promote", "west");
+    void topicsAreStoppedBetweenTwoComparisonsWithTheSource() {
+        answer(LEVEL, outcome(true, "", Map.of(PromotionCheck.NOTES, "group g has active members")));
+        Run run = cluster.run("promote", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(run.out()).contains("promote west: all 3 partitions are done");
-        assertThat(run.err()).contains("3 partitions have all", "group offsets skipped: group g: has members");
-        assertThat(values(cluster, DaemonRequest.PromoteRequest.class))
+        assertThat(run.out()).contains("promote west: all 3 partitions are done", "group g has active members");
+        assertThat(run.err()).contains("3 partitions have caught up");
+        assertThat(values(cluster, PromotionCheck.class))
                 .containsExactly(
-                        new DaemonRequest.PromoteRequest(List.of("orders", "users"), FakeCluster.NOW_MS + 60_000));
-        assertThat(cluster.state.written()).contains(new StateRecord(new RecordKey.Request("west", "op-1"), null));
+                        new PromotionCheck(List.of(), 10_000, PromotionCheck.BEFORE_STOP, FakeCluster.NOW_MS + 70_000),
+                        new PromotionCheck(List.of(), 10_000, FakeCluster.NOW_MS, FakeCluster.NOW_MS + 60_000));
+        assertThat(cluster.state.view().doneRequests("west")).isEmpty();
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .hasSize(2)
                 .allMatch(desired -> desired.desired() == Desired.STOPPED);
@@ -67,29 +80,62 @@ final class PromoteCommandTest {
     }
 
     @Test
-    void aLagThatDoesNotEndLeavesEverythingAsItIsWithACodeOfItsOwn() {
-        answer(false, "not in time: still written to: orders-0 (producer id 7 epoch 0)", Map.of("code", "LAG"));
-        var run = cluster.run("promote", "west", "--topics", "orders", "--timeout", "5s");
+    void whatIsLeftBehindBeforeTheStopLeavesEverythingAsItIs() {
+        answer(outcome(false, "timed out: orders-0 (producer id 7 epoch 0)", Map.of("code", "LAG")), null);
+        Run run = cluster.run("promote", "west", "--topics", "orders", "--timeout", "5s", "--quiet-period", "2s");
         assertThat(run.exitCode()).isEqualTo(ExitCode.LAGGING);
         assertThat(run.err()).contains("KM6001", "producer id 7", "mirrorctl failover west");
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
-        assertThat(values(cluster, DaemonRequest.PromoteRequest.class))
-                .containsExactly(new DaemonRequest.PromoteRequest(List.of("orders"), FakeCluster.NOW_MS + 5_000));
-        assertThat(values(cluster, RecordValue.Outcome.class)).singleElement().matches(outcome -> !outcome.done());
+        assertThat(values(cluster, PromotionCheck.class))
+                .containsExactly(new PromotionCheck(
+                        List.of("orders"), 2_000, PromotionCheck.BEFORE_STOP, FakeCluster.NOW_MS + 7_000));
+        assertThat(values(cluster, Outcome.class)).singleElement().matches(outcome -> !outcome.done());
     }
 
     @Test
-    void aPartitionThatNothingIsCopiedToIsARefusal() {
-        answer(false, "orders-0 is FAILED", Map.of("code", "NOT_MIRRORING"));
-        var run = cluster.run("promote", "west");
+    void whatIsLeftBehindAfterTheStopIsNamedRecordedAndNamedAgain() {
+        answer(
+                LEVEL,
+                outcome(
+                        false,
+                        "",
+                        Map.of("code", "LAG", PromotionCheck.LEFT_BEHIND, "orders-0 is 5 offsets behind\ngroup g")));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            Run run = cluster.run("promote", "west");
+            assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
+            assertThat(run.out()).contains("may be incomplete", "left behind: orders-0 is 5 offsets behind; group g");
+        }
+        assertThat(cluster.run("history").out()).contains("NOT COMPLETED", "orders-0 is 5 offsets behind");
+    }
+
+    @Test
+    void aMissingComparisonAfterTheStopIsNoSuccess() {
+        answer(LEVEL, null);
+        Run run = cluster.run("promote", "west", "--timeout", "50ms");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(run.out()).contains("left behind: unknown");
+    }
+
+    @Test
+    void anOlderCoordinatorIsNotAsked() {
+        cluster.state.lead(StatePartitions.of("west"), 2);
+        refused(cluster, cluster.run("promote", "west"), CliError.LAGGING, "node 2", "version 0.1.0", "upgrade");
+    }
+
+    @Test
+    void aPartitionThatIsNotReplicatingIsARejection() {
+        answer(outcome(false, "orders-0 is FAILED", Map.of("code", "NOT_MIRRORING")), null);
+        Run run = cluster.run("promote", "west");
         assertThat(run.exitCode()).isEqualTo(ExitCode.REFUSED);
         assertThat(run.err()).contains("KM2015", "orders-0 is FAILED");
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
     }
 
-    @Test
-    void noDaemonIsNoPromotion() {
-        var run = cluster.run("promote", "west", "--timeout", "50ms");
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noDaemonIsNoPromotion(boolean recorded) {
+        cluster.state.lose(record -> !recorded && record.value() instanceof Outcome);
+        Run run = cluster.run("promote", "west", "--timeout", "50ms", "--quiet-period", "1ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(run.err()).contains("KM5002", "promote request for mirror 'west'");
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
@@ -97,29 +143,25 @@ final class PromoteCommandTest {
 
     @Test
     void theTimeOfAPromotionBeginsWithTheAnswerOfTheOperator() {
-        answer(true, "3 partitions have all", Map.of());
+        answer(LEVEL, LEVEL);
         cluster.typeFor(Duration.ofMinutes(5));
         assertThat(cluster.run("promote", "west").exitCode()).isEqualTo(ExitCode.OK);
         long agreedMs = FakeCluster.NOW_MS + 300_000;
-        assertThat(values(cluster, DaemonRequest.PromoteRequest.class))
-                .extracting(DaemonRequest.PromoteRequest::expiresMs)
-                .containsExactly(agreedMs + 60_000);
+        assertThat(values(cluster, PromotionCheck.class).get(0).expiresMs()).isEqualTo(agreedMs + 70_000);
+        assertThat(values(cluster, PromotionCheck.class).get(1).stoppedMs()).isEqualTo(agreedMs);
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .as("records of the source that are later than this are reported")
                 .allMatch(desired -> desired.atMs() == agreedMs);
     }
 
     @Test
-    void aTopicThatWasNotComparedWithTheSourceGoesOn() {
-        cluster.state.react(record -> record.key() instanceof RecordKey.Request request && record.value() != null
-                ? List.of(
-                        Samples.desired("west", "late", Desired.MIRRORING),
-                        new StateRecord(
-                                new RecordKey.RequestOutcome(request.mirror(), request.requestId()),
-                                new RecordValue.Outcome(true, "all is here", 1, FakeCluster.NOW_MS, Map.of())))
-                : List.of());
-        var run = cluster.run("promote", "west", "--timeout", "50ms");
-        assertThat(run.exitCode()).isNotEqualTo(ExitCode.OK);
+    void aTopicThatWasStartedAfterTheComparisonIsNotStopped() {
+        answer(LEVEL, outcome(false, "topic 'late' is still mirrored", Map.of()));
+        cluster.state.seed(new StateRecord(
+                new RecordKey.MirrorTopic("west", "late", Samples.GENERATION + 1, 0, "discovery"),
+                new RecordValue.MirrorTopic(Samples.id("late"), Desired.MIRRORING, false, false, 0)));
+        Run run = cluster.run("promote", "west");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out())
                 .contains("late was added while this command ran and is still mirrored; run promote again");
         assertThat(cluster.state.view().topics("west").values())
@@ -129,18 +171,11 @@ final class PromoteCommandTest {
     }
 
     @Test
-    void whyNobodyAnswersIsSaidThoughItCannotBeRecorded() {
-        cluster.state.lose(record -> record.value() instanceof RecordValue.Outcome);
-        var run = cluster.run("promote", "west", "--timeout", "50ms");
-        assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
-        assertThat(run.err()).contains("KM5002", "promote request for mirror 'west'");
-    }
-
-    @Test
-    void aDryRunWritesNothingAndNoWaitIsRefused() {
+    void aDryRunWritesNothingAndBadOptionsAreRejected() {
         assertThat(cluster.run("promote", "west", "--dry-run").out())
                 .contains("promote orders, desired state MIRRORING");
         refused(cluster, cluster.run("promote", "west", "--no-wait"), CliError.CONTRADICTION, "promote", "--no-wait");
         refused(cluster, cluster.run("promote", "west", "--topics", "nothing"), CliError.NO_TOPIC_MATCHES, "nothing");
+        refused(cluster, cluster.run("promote", "west", "--quiet-period", "soon"), CliError.BAD_DURATION, "soon");
     }
 }

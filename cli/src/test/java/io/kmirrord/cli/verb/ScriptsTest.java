@@ -45,7 +45,12 @@ final class ScriptsTest {
         if (record.key() instanceof RecordKey.Request key && record.value() != null) {
             return List.of(new StateRecord(
                     new RecordKey.RequestOutcome("west", key.requestId()),
-                    new RecordValue.Outcome(true, "no lag", 1, FakeCluster.NOW_MS, Map.of())));
+                    new RecordValue.Outcome(
+                            true,
+                            "no lag",
+                            1,
+                            FakeCluster.NOW_MS,
+                            Map.of("generation", Long.toString(Samples.GENERATION)))));
         }
         return record.key() instanceof RecordKey.MirrorTopic
                 ? List.of(

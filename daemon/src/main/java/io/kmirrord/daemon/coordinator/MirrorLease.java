@@ -173,8 +173,14 @@ final class MirrorLease implements Coordinator, AutoCloseable {
 
     @Override
     public void serve(RecordKey.Request key, DaemonRequest.PromoteRequest request) {
+        serve(key, Promotion.check(request, calls.nowMs()));
+    }
+
+    @Override
+    public void serve(RecordKey.Request key, DaemonRequest.PromotionCheck request) {
         List<Rounds> offsets = List.of(groups.rounds(), shares.rounds());
-        questions.soon(request("promotion", new Promotion(calls, offsets, key, request)::run));
+        Surveyor surveyor = new Surveyor(calls, this::discoverNow);
+        questions.soon(request("promotion", new Promotion(surveyor, offsets, key, request)::run));
     }
 
     @Override

@@ -30,6 +30,7 @@ public final class FakeGroups implements ClusterGroups {
     private final Set<String> denied = new HashSet<>();
     private final Map<TopicPartition, LogRange> logs = new HashMap<>();
     private final Map<TopicPartition, Long> young = new HashMap<>();
+    private final Map<TopicPartition, Long> stable = new HashMap<>();
     private final Set<TopicPartition> growing = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
     private final Map<String, Set<TopicPartition>> assigned = new HashMap<>();
@@ -120,11 +121,17 @@ public final class FakeGroups implements ClusterGroups {
         return rangesAsked;
     }
 
+    /** Opens a transaction at an offset. */
+    public synchronized void openTransaction(TopicPartition partition, long firstOffset) {
+        stable.put(partition, firstOffset);
+    }
+
     @Override
-    public CompletableFuture<LogStarts> stableEnds(Set<TopicPartition> partitions) {
+    public synchronized CompletableFuture<LogStarts> stableEnds(Set<TopicPartition> partitions) {
         return logs(partitions).thenApply(found -> {
             Map<TopicPartition, Long> ends = new HashMap<>();
-            found.ranges().forEach((partition, range) -> ends.put(partition, range.end()));
+            found.ranges()
+                    .forEach((partition, range) -> ends.put(partition, stable.getOrDefault(partition, range.end())));
             return new LogStarts(ends, found.failed());
         });
     }

@@ -393,7 +393,15 @@ class GroupOffsetsIT {
         try (ContinuousLoad load =
                 ContinuousLoad.start(fixture.source().bootstrapServers(), LoadSpec.idempotent("promoted", 1, 200))) {
             Console late = Console.at(
-                    fixture.destination(), "promote", fixture.mirror(), "--topics", "promoted", "--timeout", "10s");
+                    fixture.destination(),
+                    "promote",
+                    fixture.mirror(),
+                    "--topics",
+                    "promoted",
+                    "--timeout",
+                    "10s",
+                    "--quiet-period",
+                    "1s");
             assertThat(late.exitCode()).as(late.err() + late.out()).isEqualTo(8);
             assertThat(late.err()).contains("KM6001", "promoted-0", "producer id");
             assertThat(fixture.mirrors().states(fixture.mirror(), "promoted").values())
@@ -405,7 +413,15 @@ class GroupOffsetsIT {
                 .highWatermark();
         there.commit("promoted-group", partition, end - 1);
         Console done = Console.at(
-                fixture.destination(), "promote", fixture.mirror(), "--topics", "promoted", "--timeout", "60s");
+                fixture.destination(),
+                "promote",
+                fixture.mirror(),
+                "--topics",
+                "promoted",
+                "--timeout",
+                "60s",
+                "--quiet-period",
+                "1s");
         assertThat(done.exitCode()).as(done.err() + done.out()).isZero();
         assertThat(here.offset("promoted-group", partition)).isEqualTo(end - 1);
         assertThat(fixture.mirrors().states(fixture.mirror(), "promoted").values())

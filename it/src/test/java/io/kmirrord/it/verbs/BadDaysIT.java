@@ -48,7 +48,7 @@ class BadDaysIT {
             "diff " + MIRROR,
             "sync " + MIRROR,
             "start " + MIRROR + " --topics more",
-            "promote " + MIRROR);
+            "promote " + MIRROR + " --quiet-period 1s");
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();

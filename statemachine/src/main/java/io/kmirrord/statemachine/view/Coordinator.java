@@ -5,6 +5,8 @@ package io.kmirrord.statemachine.view;
 public interface Coordinator {
     void serve(RecordKey.Request key, DaemonRequest.PromoteRequest request);
 
+    void serve(RecordKey.Request key, DaemonRequest.PromotionCheck request);
+
     void serve(RecordKey.Request key, DaemonRequest.SyncRequest request);
 
     void serve(RecordKey.Request key, DaemonRequest.DiffRequest request);

@@ -81,14 +81,51 @@ public sealed interface DaemonRequest extends RecordValue {
     record FormerRequest(long expiresMs) implements DaemonRequest {}
 
     /**
-     * Wait until the destination has all that the source has, in topics that are mirrored, and sync consumer groups once
-     * more. The outcome's details hold {@code behind} and {@code writers}.
+     * Request of an earlier mirrorctl. It is served as a {@link PromotionCheck} before the stop.
      *
      * @param topics names; empty: all of the mirror
      */
     record PromoteRequest(List<String> topics, long expiresMs) implements CoordinatorRequest {
         public PromoteRequest {
             topics = List.copyOf(topics);
+        }
+
+        @Override
+        public void serve(RecordKey.Request key, Coordinator coordinator) {
+            coordinator.serve(key, this);
+        }
+    }
+
+    /**
+     * Find out whether a promotion leaves anything behind. Before the stop: run discovery, wait until the source is idle and
+     * the destination has all of its records, and sync the groups. After the stop: compare again. Not a
+     * {@link PromoteRequest}, which earlier releases grant after weaker checks. The outcome is done if nothing is left behind.
+     *
+     * @param topics topic names and RE2 patterns; empty: all that the mirror has or matches
+     * @param quietMs for how long the source's end offsets must be unchanged before the stop
+     * @param stoppedMs {@link #BEFORE_STOP}, or the {@code atMs} of the desired states that the promotion wrote
+     */
+    record PromotionCheck(List<String> topics, long quietMs, long stoppedMs, long expiresMs)
+            implements CoordinatorRequest {
+        public static final long BEFORE_STOP = -1;
+
+        public static final int DEFAULT_QUIET_SECONDS = 10;
+
+        /** Key among the outcome's details: the highest generation of the topics that were compared. */
+        public static final String GENERATION = "generation";
+
+        /** Key among the outcome's details: what is left behind, a line each. */
+        public static final String LEFT_BEHIND = "left";
+
+        /** Key among the outcome's details: what is reported but does not prevent the promotion, a line each. */
+        public static final String NOTES = "notes";
+
+        public PromotionCheck {
+            topics = List.copyOf(topics);
+        }
+
+        public boolean afterStop() {
+            return stoppedMs != BEFORE_STOP;
         }
 
         @Override

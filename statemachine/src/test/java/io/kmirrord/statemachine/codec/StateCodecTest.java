@@ -220,6 +220,9 @@ final class StateCodecTest {
                         new RecordKey.Request("west", "r-13"),
                         new DaemonRequest.SurveyRequest(List.of("orders.*"), 9_000)),
                 new StateRecord(
+                        new RecordKey.Request("west", "r-14"),
+                        new DaemonRequest.PromotionCheck(List.of("orders.*"), 10_000, -1, 9_000)),
+                new StateRecord(
                         new RecordKey.Request("west", "r-12"),
                         new DaemonRequest.VerifyRequest(List.of("orders.*"), 50_000_000, 2_750, 9_000)),
                 new StateRecord(

@@ -3,72 +3,89 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
-import io.kmirrord.daemon.source.SourceTopic;
-import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.Rounds;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
-import io.kmirrord.daemon.sync.groups.LogRange;
-import io.kmirrord.statemachine.StateName;
+import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
+import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the destination has caught up with the source. The source must report the same end offsets in two checks
- * in a row, and the destination's high watermarks must have reached them. Then group offsets are synced once more.
- * Recorded progress would not do, as it is written when it changes: without lag it may be old. Changes nothing but
- * group offsets; what stops the topics is the operator's desired state, after the outcome. Confined to one thread;
- * blocks for one check at a time.
+ * Serves a {@link PromotionCheck} (hazards.md#early-promotion). Every check reads both clusters, because recorded
+ * progress can be old. It changes only what discovery and the group sync change: mirrorctl stops the topics. Confined to
+ * one thread; blocks for one check at a time.
  */
 public final class Promotion {
-    /** Between two questions for the source's ends. */
     private static final Duration CHECK_AGAIN = Duration.ofSeconds(1);
+
     /** Time reserved for writing the outcome before the request expires. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
+
+    /** The longest that one survey keeps other requests waiting. */
+    private static final Duration SURVEY_LIMIT = Duration.ofSeconds(60);
+
     /** A producer that wrote within it, by the source's clock, is named. */
     private static final Duration LATELY = Duration.ofMinutes(1);
 
-    private final MirrorCalls calls;
-    private final List<Rounds> groups;
-    private final RecordKey.Request key;
-    private final DaemonRequest.PromoteRequest request;
-    private Map<TopicPartition, Long> ends = Map.of();
-    private PromotionReport.Waiting waiting = PromotionReport.Waiting.NOTHING_KNOWN;
+    /** Failures of a survey that waiting does not remove. */
+    private static final Set<String> FINAL = Set.of("NO_MIRROR", "BAD_PATTERN");
 
-    /** @param groups the syncs of group offsets */
-    public Promotion(
-            MirrorCalls calls, List<Rounds> groups, RecordKey.Request key, DaemonRequest.PromoteRequest request) {
-        this.calls = calls;
-        this.groups = groups;
+    private final Surveyor surveyor;
+    private final MirrorCalls calls;
+    private final List<Rounds> syncs;
+    private final RecordKey.Request key;
+    private final PromotionCheck request;
+    private final QuietPeriod quiet;
+    private List<Obstacle> obstacles = List.of(Obstacle.passing("the source has not been checked yet"));
+    /** Of the last check that read the source. */
+    private List<Obstacle> found = new ArrayList<>();
+
+    private String lastWrites = "";
+
+    /** @param syncs the syncs of group offsets */
+    public Promotion(Surveyor surveyor, List<Rounds> syncs, RecordKey.Request key, PromotionCheck request) {
+        this.surveyor = surveyor;
+        this.calls = surveyor.calls();
+        this.syncs = syncs;
         this.key = key;
         this.request = request;
+        this.quiet = new QuietPeriod(Duration.ofMillis(request.quietMs()));
     }
 
-    /** Checks once; returns the time until the next check, null once the request is answered. */
+    /** Converts the request of an earlier mirrorctl, whose timeout does not allow for a quiet period. */
+    public static PromotionCheck check(DaemonRequest.PromoteRequest request, long nowMs) {
+        long quietMs = Math.min(
+                TimeUnit.SECONDS.toMillis(PromotionCheck.DEFAULT_QUIET_SECONDS), (request.expiresMs() - nowMs) / 3);
+        return new PromotionCheck(request.topics(), quietMs, PromotionCheck.BEFORE_STOP, request.expiresMs());
+    }
+
+    /** Checks once; returns the time until the next check, or null once the request has its outcome. */
     @Nullable
     public Duration run() {
-        RecordValue.Outcome outcome = calls.nowMs() + CHECK_AGAIN.plus(MARGIN).toMillis() >= request.expiresMs()
-                ? PromotionReport.late(waiting, calls.mirror())
-                : check();
+        Duration left = Duration.ofMillis(request.expiresMs() - calls.nowMs()).minus(MARGIN);
+        RecordValue.Outcome outcome = left.compareTo(CHECK_AGAIN) <= 0
+                ? PromotionReport.notDone(obstacles, true)
+                : attempt(left.compareTo(SURVEY_LIMIT) < 0 ? left : SURVEY_LIMIT);
         if (outcome == null) {
             return CHECK_AGAIN;
         }
@@ -76,130 +93,123 @@ public final class Promotion {
         return null;
     }
 
-    /** Returns the outcome; null while something is missing, which is noted. */
-    private RecordValue.@Nullable Outcome check() {
+    /** Returns the outcome, or null while waiting may help. */
+    private RecordValue.@Nullable Outcome attempt(Duration limit) {
         try {
-            PromotionFacts facts = calls.state()
-                    .read(view -> PromotionFacts.read(view, calls.mirror(), request.topics()))
-                    .orElse(null);
-            if (facts == null) {
-                return PromotionReport.noMirror(calls.mirror());
+            return check(limit);
+        } catch (RejectedException e) {
+            if (FINAL.contains(e.code())) {
+                return e.outcome();
             }
-            RecordValue.Outcome unfit = PromotionReport.unfit(facts).orElse(null);
-            if (unfit != null) {
-                return unfit;
-            }
-            Set<TopicPartition> partitions = partitions(facts);
-            Optional<PromotionReport.Waiting> lag = compare(partitions);
-            if (lag.isPresent()) {
-                waiting = lag.get();
-                return null;
-            }
-            checkGrown(facts.topics(), partitions);
-            return PromotionReport.done(ends.size(), syncGroups());
+            failed("the source cannot be read: " + e.getMessage());
         } catch (NoAnswerException e) {
-            waiting = PromotionReport.Waiting.on(String.valueOf(e.getMessage()));
-            return null;
+            failed(String.valueOf(e.getMessage()));
         }
+        return null;
     }
 
-    /** Returns the partitions of the topics, once all are mirrored. */
-    private Set<TopicPartition> partitions(PromotionFacts facts) {
-        Map<String, DestinationAccess.Topic> there = await(
-                "cannot list the destination's topics",
-                () -> calls.parts().destination().topics(facts.topics()));
-        Set<TopicPartition> partitions = new HashSet<>();
-        there.values()
-                .forEach(topic -> topic.partitions()
-                        .forEach(one -> partitions.add(new TopicPartition(topic.name(), one.number()))));
-        List<TopicPartition> unready = partitions.stream()
-                .filter(partition -> facts.states().get(partition) != StateName.MIRRORING)
-                .toList();
-        if (!unready.isEmpty() || there.size() != facts.topics().size()) {
-            throw new NoAnswerException("not all partitions are MIRRORING yet: " + unready);
-        }
-        return partitions;
+    /** The last check before the timeout has little time and can fail by that alone, so earlier findings are kept. */
+    private void failed(String why) {
+        obstacles =
+                Stream.concat(Stream.of(Obstacle.passing(why)), found.stream()).toList();
     }
 
-    /** Throws while the source has partitions that the destination lacks: discovery adds them, and what they hold counts. */
-    private void checkGrown(Collection<String> topics, Set<TopicPartition> partitions) {
-        Map<String, SourceTopic> source =
-                SourceTopics.of(calls.source().allTopics()).topics();
-        List<TopicPartition> missing = topics.stream()
-                .map(source::get)
-                .filter(Objects::nonNull)
-                .flatMap(topic ->
-                        topic.partitions().keySet().stream().map(number -> new TopicPartition(topic.name(), number)))
-                .filter(partition -> !partitions.contains(partition))
-                .toList();
-        if (!missing.isEmpty()) {
-            throw new NoAnswerException("some source partitions do not exist on the destination yet: " + missing);
+    private RecordValue.@Nullable Outcome check(Duration limit) {
+        long beganNs = calls.parts().nanos().getAsLong();
+        Surveyor.Surveyed surveyed = surveyor.survey(request.topics(), limit);
+        long endedNs = calls.parts().nanos().getAsLong();
+        Map<String, DesiredTopic> own = surveyed.facts().own();
+        RecordsLeft records = new RecordsLeft(
+                surveyed.survey(),
+                own,
+                calls.state().read(view -> PresentStates.recorded(view, calls.mirror(), own)),
+                request.stoppedMs());
+        List<String> topics = withoutReversed(records);
+        Map<TopicPartition, Long> ends = records.ends(topics);
+        found = new ArrayList<>();
+        topics.forEach(topic -> found.addAll(records.of(topic)));
+        if (!request.afterStop()) {
+            awaitQuiet(quiet.take(ends, beganNs, endedNs));
         }
+        GroupsLeft groups = new GroupsLeft(ends, request.afterStop() ? Obstacle.Kind.LASTING : Obstacle.Kind.PASSING);
+        if (found.isEmpty() || (request.afterStop() && isLasting())) {
+            compareGroups(groups, surveyed.facts());
+        }
+        obstacles = List.copyOf(found);
+        if (!found.isEmpty()) {
+            return isLasting() ? PromotionReport.notDone(obstacles, false) : null;
+        }
+        List<String> notes = new ArrayList<>(groups.notes());
+        notes.addAll(records.gaps(ends.keySet()));
+        return PromotionReport.done(
+                ends.size(),
+                own.values().stream().mapToLong(DesiredTopic::generation).max().orElse(0),
+                notes);
     }
 
-    /** Compares the ends of both sides; returns what is missing, empty if nothing was twice in a row. */
-    private Optional<PromotionReport.Waiting> compare(Set<TopicPartition> partitions) {
-        // In this order: offsets of the destination are no older than those of the source.
-        Map<TopicPartition, LogRange> source = askSource(partitions);
-        Map<TopicPartition, LogRange> here = await(() -> calls.parts().groups().ranges(partitions));
-        Map<TopicPartition, Long> now = new HashMap<>();
-        source.forEach((partition, range) -> now.put(partition, range.end()));
-        Map<TopicPartition, Long> behind = new TreeMap<>(PartitionMaps.BY_NAME);
-        Set<TopicPartition> silent = new HashSet<>();
-        for (TopicPartition partition : partitions) {
-            LogRange theirs = source.get(partition);
-            LogRange ours = here.get(partition);
-            if (theirs == null || ours == null) {
-                silent.add(partition);
-            } else if (ours.end() < theirs.end()) {
-                behind.put(partition, theirs.end() - ours.end());
-            }
-        }
-        Set<TopicPartition> moved = new HashSet<>();
-        ends.forEach((partition, end) -> {
-            if (now.getOrDefault(partition, end) > end) {
-                moved.add(partition);
+    private boolean isLasting() {
+        return found.stream().anyMatch(one -> one.kind() != Obstacle.Kind.PASSING);
+    }
+
+    /** Leaves out topics that were stopped earlier and that the source now mirrors from this cluster. */
+    private List<String> withoutReversed(RecordsLeft records) {
+        List<String> topics = new ArrayList<>(records.topics());
+        Map<String, UUID> stopped = new HashMap<>();
+        records.own().forEach((name, desired) -> {
+            if (desired.topicId() != null
+                    && records.wasStoppedEarlier(name)
+                    && records.survey().topics().containsKey(name)
+                    && !records.of(name).isEmpty()) {
+                stopped.put(name, desired.topicId());
             }
         });
-        boolean quiet = !ends.isEmpty() && ends.equals(now);
-        ends = now;
-        if (!silent.isEmpty()) {
-            throw new NoAnswerException("no leader responded for " + silent);
+        if (!stopped.isEmpty()) {
+            String here = calls.state().topic().clusterId();
+            Map<String, List<Hop>> upstream = calls.source().upstream(stopped);
+            topics.removeIf(name -> upstream.getOrDefault(name, List.of()).stream()
+                    .anyMatch(hop -> hop.sourceClusterId().equals(here)));
         }
-        return behind.isEmpty() && quiet
-                ? Optional.empty()
-                : Optional.of(PromotionReport.Waiting.behind(behind, moved, writers(moved)));
+        return topics;
     }
 
-    private Map<TopicPartition, LogRange> askSource(Set<TopicPartition> partitions) {
-        try {
-            ClusterGroups source = calls.source().admin().groups();
-            return await(() -> source.ranges(partitions));
-        } catch (NoAnswerException e) {
-            throw new NoAnswerException("a request to the source failed: " + e.getMessage(), e.reason());
+    private void awaitQuiet(Set<TopicPartition> written) {
+        if (!written.isEmpty()) {
+            lastWrites = PromotionReport.writes(written, producers(written));
+        }
+        if (quiet.elapsed()) {
+            lastWrites = "";
+        } else if (!lastWrites.isEmpty()) {
+            found.add(0, Obstacle.passing(lastWrites));
+        } else if (found.isEmpty()) {
+            found.add(Obstacle.passing("the quiet period of " + request.quietMs() + " ms has not elapsed"));
         }
     }
 
-    /** Names of writers are an extra: without them the partitions are reported all the same. */
-    private Map<TopicPartition, List<String>> writers(Set<TopicPartition> moved) {
-        if (moved.isEmpty()) {
-            return Map.of();
-        }
+    /** The producers are an extra: without them the partitions are reported all the same. */
+    private Map<TopicPartition, List<String>> producers(Set<TopicPartition> written) {
         try {
             SourceAdmin source = calls.source().admin();
-            return await(() -> source.producers(moved, calls.nowMs() - LATELY.toMillis()));
+            return await(() -> source.producers(written, calls.nowMs() - LATELY.toMillis()));
         } catch (NoAnswerException e) {
             return Map.of();
         }
     }
 
-    private List<Skipped> syncGroups() {
-        List<Skipped> skipped = new ArrayList<>();
+    private void compareGroups(GroupsLeft groups, MirrorFacts facts) {
         try {
-            groups.forEach(sync -> skipped.addAll(sync.now()));
+            GroupScope scope = new GroupScope(
+                    MirrorSettings.parse(facts.definition().config()).groups());
+            if (!request.afterStop()) {
+                syncs.forEach(sync -> groups.synced(sync.now()));
+            }
+            SourceAdmin source = calls.source().admin();
+            groups.compare(source.groups(), calls.parts().groups(), scope);
+            groups.compare(source.shareGroups(), calls.parts().shares(), scope);
+            found.addAll(groups.obstacles());
         } catch (NoAnswerException e) {
-            throw new NoAnswerException("group offsets cannot be synced: " + e.getMessage(), e.reason());
+            found.add(Obstacle.passing("group offsets cannot be synced or compared: " + e.getMessage()));
+        } catch (SettingsException | IllegalArgumentException e) {
+            found.add(Obstacle.lasting("the mirror's settings are invalid: " + e.getMessage()));
         }
-        return skipped;
     }
 }

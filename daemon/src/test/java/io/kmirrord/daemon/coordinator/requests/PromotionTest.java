@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.fake.FakeAdmin;
+import io.kmirrord.daemon.fake.FakeStateTopic;
+import io.kmirrord.daemon.fake.RecordedStates;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
+import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
+import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;
@@ -26,27 +32,31 @@ import org.junit.jupiter.api.Test;
 /** Promotions of topic {@code a} with two partitions, against two clusters in memory. */
 final class PromotionTest {
     private static final UUID A = new UUID(1, 1);
+    private static final UUID B = new UUID(2, 2);
     private static final TopicPartition A0 = new TopicPartition("a", 0);
     private static final TopicPartition A1 = new TopicPartition("a", 1);
+    private static final TopicPartition B0 = new TopicPartition("b", 0);
 
-    private final CoordinatorFixture site = new CoordinatorFixture();
+    /** The time of the desired states that {@link io.kmirrord.daemon.coordinator.States} writes. */
+    private static final long STOPPED_MS = 0;
+
+    private final CoordinatorFixture site = new CoordinatorFixture(Duration.ofHours(1));
     private final FakeAdmin source = site.source.admin();
+    private int requests;
 
     @BeforeEach
     void mirrored() {
         site.destination.nodes(Set.of(1), Set.of(1));
-        site.states.mirror("m", "source", List.of("a"), List.of());
+        site.states.mirror("m", "source", List.of("a", "b.*"), List.of());
         site.source.topic("a", A, 3, 7);
         site.destination.topic("a", A, 2);
         site.states.desired("m", "a", A, 7, 0, Desired.MIRRORING);
-        site.states.state("m", "a", A, 0, 7, StateName.MIRRORING);
-        site.states.state("m", "a", A, 1, 7, StateName.MIRRORING);
         for (TopicPartition partition : List.of(A0, A1)) {
+            site.states.state("m", "a", A, partition.partition(), 7, StateName.MIRRORING);
             source.fake().log(partition, 0, 100);
             site.groups.log(partition, 0, 100);
         }
-        site.coordinator.start();
-        site.queue.post(() -> site.coordinator.led(Set.of(StatePartitions.of("m"))));
+        site.start();
     }
 
     @AfterEach
@@ -54,73 +64,163 @@ final class PromotionTest {
         site.close();
     }
 
-    private RecordValue.Outcome promote(String id, long withinMs, String... topics) {
-        site.topic.put(
-                new RecordKey.Request("m", id),
-                new DaemonRequest.PromoteRequest(List.of(topics), site.clock.get() + withinMs));
+    private RecordValue.Outcome outcome(DaemonRequest request) {
+        String id = "p" + requests++;
+        site.topic.put(new RecordKey.Request("m", id), request);
         RecordKey key = new RecordKey.RequestOutcome("m", id);
         assertThat(Poll.until(
-                        Duration.ofSeconds(20),
+                        Duration.ofSeconds(40),
                         () -> site.topic.ask(view -> view.get(key).isPresent())))
                 .isTrue();
-        return (RecordValue.Outcome)
-                Objects.requireNonNull(site.topic.ask(view -> view.get(key).orElse(null)));
+        return (RecordValue.Outcome) site.topic.ask(view -> view.get(key)).orElseThrow();
+    }
+
+    private RecordValue.Outcome promote(String... topics) {
+        return outcome(new PromotionCheck(List.of(topics), 0, PromotionCheck.BEFORE_STOP, site.clock.get() + 600_000));
+    }
+
+    /** The wall clock runs at twice the speed. The monotonic clock stands, so only a quiet period of 0 elapses. */
+    private String leftAtTheTimeout(long quietMs) {
+        site.queue.repeat(() -> site.clock.addAndGet(200), Duration.ofMillis(100));
+        RecordValue.Outcome outcome =
+                outcome(new PromotionCheck(List.of(), quietMs, PromotionCheck.BEFORE_STOP, site.clock.get() + 8_000));
+        assertThat(outcome.message()).startsWith("timed out");
+        return left(outcome);
+    }
+
+    private static String left(RecordValue.Outcome outcome) {
+        assertThat(outcome.done()).isFalse();
+        assertThat(outcome.details()).containsEntry("code", "LAG");
+        return outcome.details().getOrDefault(PromotionCheck.LEFT_BEHIND, "");
+    }
+
+    private void stop() {
+        site.states.desired("m", "a", A, 7, 1, Desired.STOPPED);
+        for (TopicPartition partition : List.of(A0, A1)) {
+            StateRecord state = RecordedStates.of(
+                    "m", "a", A, partition.partition(), 7, StateName.STOPPED, new Position("source", 3, 100, 9, 0));
+            site.topic.put(state.key(), state.value());
+            site.groups.log(partition, 0, 105);
+        }
+    }
+
+    private RecordValue.Outcome afterStop(long stoppedMs) {
+        return outcome(new PromotionCheck(List.of(), 0, stoppedMs, site.clock.get() + 600_000));
     }
 
     @Test
     void aDestinationThatHasEverythingIsLevelAndItsGroupsAreSyncedOnceMore() {
         source.fake().commit("g", A0, new CommittedOffset(80, 3, ""));
-        RecordValue.Outcome outcome = promote("p1", 600_000);
+        source.fake().commit("moved", A0, new CommittedOffset(80, 3, ""));
+        site.groups.kind("moved", GroupList.Kind.ACTIVE);
+        RecordValue.Outcome outcome = promote();
         assertThat(outcome.done()).as(outcome.message()).isTrue();
         assertThat(outcome.message()).startsWith("2 partitions have caught up with");
+        assertThat(outcome.details()).containsEntry(PromotionCheck.GENERATION, "7");
+        assertThat(outcome.details().get(PromotionCheck.NOTES)).startsWith("group moved has active members");
         assertThat(site.groups.committed("g", A0)).isEqualTo(new CommittedOffset(80, 3, ""));
     }
 
     @Test
-    void partitionsThatOnlyTheSourceHasAreWaitedFor() {
-        site.source.topic("a", A, 3, 7, 7);
-        RecordValue.Outcome outcome = promoteInLittleTime("p1");
-        assertThat(outcome.done()).isFalse();
-        assertThat(outcome.message()).contains("some source partitions do not exist on the destination yet: [a-2]");
-    }
-
-    @Test
-    void aLagIsToldByPartitionWhenTheTimeIsOver() {
-        site.groups.log(A1, 0, 70);
-        RecordValue.Outcome outcome = promoteInLittleTime("p1");
-        assertThat(outcome.done()).isFalse();
-        assertThat(outcome.details()).containsEntry("code", "LAG").containsEntry("behind", "a-1 by 30");
-        assertThat(outcome.message()).contains("a-1 by 30", "failover m");
-    }
-
-    @Test
-    void whoStillWritesIsTold() {
-        source.producer(A0, "producer id 7 epoch 0");
-        // As fast as it is read.
-        source.fake().grow(A0);
-        site.groups.log(A0, 0, 1_000_000);
-        RecordValue.Outcome outcome = promoteInLittleTime("p1");
-        assertThat(outcome.done()).isFalse();
-        assertThat(outcome.details())
-                .containsEntry("code", "LAG")
-                .containsEntry("writers", "a-0 (producer id 7 epoch 0)");
-    }
-
-    /** The clock moves each time that it is read. */
-    private RecordValue.Outcome promoteInLittleTime(String id) {
+    void theRequestOfAnEarlierMirrorctlGetsTheSameChecks() {
+        site.source.topic("b", B, 0);
+        source.fake().openTransaction(A0, 40);
         site.queue.repeat(() -> site.clock.addAndGet(200), Duration.ofMillis(100));
-        return promote(id, 8_000);
+        assertThat(left(outcome(new DaemonRequest.PromoteRequest(List.of("a"), site.clock.get() + 8_000))))
+                .isEqualTo("a-0 has an open transaction on the source, from offset 40");
+        assertThat(Promotion.check(new DaemonRequest.PromoteRequest(List.of(), 60_000), 0)
+                        .quietMs())
+                .isEqualTo(10_000);
     }
 
     @Test
-    void partitionsThatNothingIsCopiedToAreRefusedAtOnce() {
+    void lagNewPartitionsAndNewTopicsAreWaitedForAndNamed() {
+        site.groups.log(A1, 0, 70);
+        site.source.topic("a", A, 3, 7, 7);
+        site.source.topic("b", B, 0);
+        source.fake().log(B0, 0, 500);
+        assertThat(leftAtTheTimeout(0))
+                .contains("a-1 is 30 offsets behind", "a-2 is not MIRRORING yet")
+                .containsPattern("b-0|'b'");
+    }
+
+    @Test
+    void aLevelDestinationWaitsForTheQuietPeriod() {
+        assertThat(leftAtTheTimeout(1)).isEqualTo("the quiet period of 1 ms has not elapsed");
+    }
+
+    @Test
+    void whoStillWritesIsNamed() {
+        source.producer(A0, "producer id 7 epoch 0");
+        source.fake().grow(A0);
+        assertThat(leftAtTheTimeout(0))
+                .startsWith("producers are still writing on the source, to a-0 (producer id 7 epoch 0)");
+    }
+
+    @Test
+    void groupsThatAreNotSyncedAndAnIncompleteListAreNamed() {
+        source.fake().commit("secret", A0, new CommittedOffset(80, 3, ""));
+        source.fake().deny("secret");
+        source.fake().commit("other", A1, new CommittedOffset(50, 3, ""));
+        site.groups.kind("other", GroupList.Kind.OTHER);
+        source.fake().problem("broker 2 is down");
+        assertThat(leftAtTheTimeout(0))
+                .contains("group secret: its offsets cannot be read on the source", "broker 2 is down")
+                .contains(
+                        "group other has offset 50 in a-1 on the source and none on the destination: is a group of another type");
+    }
+
+    @Test
+    void aTopicThatCannotBeMirroredIsNamedWithoutWaitingUnlessItIsNotSelected() {
+        site.destination.topic("b", new UUID(9, 9), 1);
+        source.fake().log(B0, 0, 333);
+        site.source.topic("b", B, 0);
+        assertThat(left(promote())).contains("topic 'b' exists on the destination", "at least 333 offsets");
+        assertThat(promote("a").done()).isTrue();
+    }
+
+    @Test
+    void partitionsThatAreNotReplicatingAreRejectedWithoutWaiting() {
         site.states.state("m", "a", A, 1, 7, StateName.FAILED);
-        RecordValue.Outcome outcome = promote("p1", 600_000);
+        RecordValue.Outcome outcome = promote();
         assertThat(outcome.details()).containsEntry("code", "NOT_MIRRORING");
         assertThat(outcome.message()).contains("a-1 is FAILED", "--topics");
-        assertThat(promote("p2", 600_000, "a", "b").details()).containsEntry("code", "NOT_MIRRORED");
         site.states.desired("m", "a", A, 7, 1, Desired.PAUSED);
-        assertThat(promote("p3", 600_000, "a").message()).contains("a has the desired state PAUSED");
-        assertThat(promote("p4", 600_000).message()).contains("no topic is being mirrored");
+        assertThat(promote().message()).contains("a has the desired state PAUSED");
+    }
+
+    @Test
+    void afterTheStopTheSourceIsComparedWithTheLastMirroredOffset() {
+        stop();
+        assertThat(afterStop(STOPPED_MS).done()).isTrue();
+
+        source.fake().log(A0, 0, 103);
+        source.fake().openTransaction(A1, 90);
+        source.fake().commit("g", A0, new CommittedOffset(80, 3, ""));
+        site.source.topic("b", B, 0);
+        source.fake().log(B0, 0, 5);
+        assertThat(left(afterStop(STOPPED_MS)))
+                .contains(
+                        "a-0 is 3 offsets behind",
+                        "a-1 has an open transaction",
+                        "group g has offset 80",
+                        "topic 'b' matches the mirror but was never started");
+    }
+
+    @Test
+    void aTopicThatWasStoppedEarlierCountsUnlessItIsMirroredBackOrExcluded() {
+        stop();
+        source.fake().log(A0, 0, 103);
+        assertThat(left(afterStop(STOPPED_MS + 1)))
+                .contains("a-0 is 3 offsets behind the source, and its topic was stopped earlier");
+        site.source.upstream("a", new Hop("chain", "third-cluster"));
+        assertThat(afterStop(STOPPED_MS + 1).done()).isFalse();
+        site.source.upstream("a", new Hop("back", FakeStateTopic.CLUSTER_ID));
+        assertThat(afterStop(STOPPED_MS + 1).done()).isTrue();
+
+        site.source.upstream("a");
+        site.states.configure("m", "source", Map.of(), List.of("b.*"));
+        assertThat(afterStop(STOPPED_MS + 1).done()).isTrue();
+        assertThat(afterStop(STOPPED_MS).done()).as("stopped by this promotion").isFalse();
     }
 }

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.Gaps;
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Loss;
+import io.kmirrord.statemachine.assessment.Quantity;
+import io.kmirrord.statemachine.assessment.SourceEnd;
+import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Compares the topics of a promotion with the source. Immutable; pure.
+ *
+ * @param own desired states, by topic
+ * @param states of the partitions, in their topic's present generation
+ * @param stoppedMs as in the request
+ */
+record RecordsLeft(
+        SourceSurvey survey, Map<String, DesiredTopic> own, Map<TopicPartition, Recorded> states, long stoppedMs) {
+    /** A partition in one of these states does not catch up by waiting. */
+    private static final Set<StateName> UNFIT =
+            EnumSet.of(StateName.FAILED, StateName.PAUSED, StateName.PAUSING, StateName.STOPPING, StateName.STOPPED);
+
+    /**
+     * Returns the topics that the promotion answers for, in order. A topic that was stopped earlier is among them, so that a
+     * repeated command does not succeed where the first one failed, unless it is excluded or gone from the source.
+     */
+    List<String> topics() {
+        return survey.topics().entrySet().stream()
+                .filter(entry -> !wasStoppedEarlier(entry.getKey())
+                        || (entry.getValue().matching() && !isGone(entry.getValue())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static boolean isGone(SourceSurvey.Topic topic) {
+        return topic.skipped() != null && topic.skipped().reason().equals(Refusal.Code.NO_TOPIC.name());
+    }
+
+    boolean wasStoppedEarlier(String name) {
+        DesiredTopic desired = own.get(name);
+        return desired != null && desired.state() == Desired.STOPPED && desired.atMs() != stoppedMs;
+    }
+
+    /** Returns the source's high watermarks in those of the topics that belong to the mirror. */
+    Map<TopicPartition, Long> ends(Collection<String> names) {
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (String name : names) {
+            List<SourceSurvey.Partition> partitions =
+                    own.containsKey(name) ? topic(name).partitions() : List.of();
+            for (int number = 0; number < partitions.size(); number++) {
+                ends.put(
+                        new TopicPartition(name, number), partitions.get(number).highWatermark());
+            }
+        }
+        return ends;
+    }
+
+    /** Returns the gaps in partitions. The source no longer has these records, so no promotion can move them. */
+    List<String> gaps(Set<TopicPartition> partitions) {
+        return partitions.stream()
+                .filter(partition -> gaps(partition).offsets() > 0)
+                .sorted(PartitionMaps.BY_NAME)
+                .map(partition ->
+                        partition + " lacks " + Plural.of(gaps(partition).offsets(), "offset")
+                                + " that the source deleted before they were replicated")
+                .toList();
+    }
+
+    private Gaps gaps(TopicPartition partition) {
+        Recorded recorded = states.get(partition);
+        return recorded == null ? Gaps.NONE : recorded.memory().gaps();
+    }
+
+    private SourceSurvey.Topic topic(String name) {
+        return Objects.requireNonNull(survey.topics().get(name));
+    }
+
+    /** Returns what the source has of one of the {@link #topics} and the destination lacks, or may lack. */
+    List<Obstacle> of(String name) {
+        SourceSurvey.Topic topic = topic(name);
+        DesiredTopic desired = own.get(name);
+        if (desired != null && desired.state() == Desired.PAUSED) {
+            return List.of(new Obstacle(Obstacle.Kind.NOT_MIRRORED, name + " has the desired state PAUSED"));
+        }
+        if (topic.skipped() != null || desired == null) {
+            return List.of(skipped(topic, Objects.requireNonNull(topic.skipped()), desired == null));
+        }
+        boolean stopped = desired.state() == Desired.STOPPED;
+        if (!stopped && stoppedMs != DaemonRequest.PromotionCheck.BEFORE_STOP) {
+            return List.of(
+                    Obstacle.lasting("topic '" + name + "' was started during the promotion and is still mirrored"));
+        }
+        List<Obstacle> obstacles = new ArrayList<>();
+        if (!topic.unread().isEmpty()) {
+            obstacles.add(Obstacle.passing(topic.unread()));
+        }
+        for (int number = 0; number < topic.partitions().size(); number++) {
+            TopicPartition partition = new TopicPartition(name, number);
+            SourceSurvey.Partition offsets = topic.partitions().get(number);
+            (stopped ? stopped(partition, offsets) : mirroring(partition, offsets)).ifPresent(obstacles::add);
+        }
+        return obstacles;
+    }
+
+    private Obstacle skipped(SourceSurvey.Topic topic, Skipped why, boolean unmirrored) {
+        long offsets = Quantity.sum(
+                        topic.partitions().stream()
+                                .map(one -> Loss.ofUnmirrored(end(one)))
+                                .toList(),
+                        survey.atMs())
+                .lowerBound();
+        String named =
+                why.text().contains("'" + why.name() + "'") ? why.text() : "topic '" + why.name() + "': " + why.text();
+        String text = named
+                + (unmirrored && offsets > 0 ? " (at least " + Plural.of(offsets, "offset") + " on the source)" : "");
+        boolean passes = why.reason().equals(SourceSurvey.DISCOVERY_PENDING)
+                || Stream.of(Refusal.Code.values())
+                        .anyMatch(code -> code.name().equals(why.reason()) && new Refusal(code, text).passes());
+        return passes ? Obstacle.passing(text) : Obstacle.lasting(text);
+    }
+
+    private SourceEnd end(SourceSurvey.Partition offsets) {
+        return SourceEnd.live(offsets.logStart(), offsets.highWatermark(), survey.atMs());
+    }
+
+    private Optional<Obstacle> mirroring(TopicPartition partition, SourceSurvey.Partition offsets) {
+        Recorded recorded = states.get(partition);
+        if (recorded != null && UNFIT.contains(recorded.state())) {
+            return Optional.of(new Obstacle(Obstacle.Kind.NOT_MIRRORING, partition + " is " + recorded.state()));
+        }
+        if (recorded == null || recorded.state() != StateName.MIRRORING) {
+            return Optional.of(Obstacle.passing(partition + " is not MIRRORING yet"));
+        }
+        return compare(partition, offsets, offsets.destinationEnd()).map(Obstacle::passing);
+    }
+
+    /** The destination's end offset now includes the mark and client writes, so the LMO is compared. */
+    private Optional<Obstacle> stopped(TopicPartition partition, SourceSurvey.Partition offsets) {
+        Recorded recorded = states.get(partition);
+        Position position = recorded == null ? null : recorded.position();
+        if (position == null || !position.isKnown()) {
+            return Optional.of(Obstacle.lasting(partition
+                    + " exists on the source, but no replicated offset is recorded for it in the stopped topic"));
+        }
+        String earlier = wasStoppedEarlier(partition.topic()) ? ", and its topic was stopped earlier" : "";
+        return compare(partition, offsets, position.lmo())
+                .map(text -> offsets.highWatermark() == SourceSurvey.UNKNOWN
+                        ? Obstacle.passing(text)
+                        : Obstacle.lasting(text + earlier));
+    }
+
+    private Optional<String> compare(TopicPartition partition, SourceSurvey.Partition offsets, long destinationEnd) {
+        Quantity lag = Loss.lag(
+                end(offsets),
+                destinationEnd < 0 ? destinationEnd : gaps(partition).reached(destinationEnd));
+        if (lag instanceof Quantity.Unknown unknown) {
+            return Optional.of(partition + " cannot be compared: " + unknown.reason());
+        }
+        if (lag.lowerBound() > 0) {
+            return Optional.of(partition + " is " + Plural.of(lag.lowerBound(), "offset") + " behind the source");
+        }
+        if (!lag.isExactlyZero()) {
+            return Optional.of(partition + " is longer on the destination than on the source");
+        }
+        // The stop aborts an open transaction on the destination, although it can still commit on the source.
+        return offsets.lastStable() == offsets.highWatermark()
+                ? Optional.empty()
+                : Optional.of(
+                        partition + " has an open transaction on the source, from offset " + offsets.lastStable());
+    }
+}

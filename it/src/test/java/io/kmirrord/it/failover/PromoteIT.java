@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.it.fixture.Console;
+import io.kmirrord.it.fixture.MirrorFixture;
+import io.kmirrord.it.fixture.Places;
+import io.kmirrord.it.fixture.Records;
+import io.kmirrord.it.fixture.Site;
+import io.kmirrord.it.fixture.Sites;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.junit.Clusters;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A promotion succeeds only if nothing is left behind. Only a request runs discovery here. */
+@Tag("failover")
+class PromoteIT {
+    @RegisterExtension
+    static final Clusters CLUSTERS = new Clusters();
+
+    private static KafkaCluster source;
+    private static Site site;
+
+    @BeforeAll
+    static void start() {
+        Map.Entry<KafkaCluster, Site> both = CLUSTERS.both(
+                () -> CLUSTERS.start("source", Sites.oneBroker()),
+                () -> CLUSTERS.manage(Site.start(
+                        CLUSTERS,
+                        "destination",
+                        KafkaCluster.builder().brokers(1),
+                        Map.of("discovery.interval.ms", "3600000"))),
+                Map::entry);
+        source = both.getKey();
+        site = both.getValue();
+    }
+
+    /** Mirrors the topics whose names begin with that of the mirror. The first has records in one of two partitions. */
+    private static MirrorFixture mirror(String name) {
+        Records.create(source, name, 2, 1);
+        Records.write(source, name, 1, 10);
+        MirrorFixture fixture = MirrorFixture.between(CLUSTERS, name, source, site, Map.of());
+        fixture.startTopics(List.of(name + ".*"));
+        fixture.awaitMirrored(List.of(name));
+        return fixture;
+    }
+
+    private static Console run(int exitCode, String line) {
+        Console run = Console.at(site.cluster(), line.split(" ", -1));
+        System.out.println("$ mirrorctl " + line + "\n" + run.err() + run.out());
+        assertThat(run.exitCode()).as(run.err() + run.out()).isEqualTo(exitCode);
+        return run;
+    }
+
+    private static KafkaProducer<byte[], byte[]> producer(Map<String, Object> settings) {
+        Map<String, Object> all = new HashMap<>(source.client());
+        all.putAll(settings);
+        return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
+    }
+
+    private static long lmo(MirrorFixture fixture, String topic) {
+        return fixture.mirrors().states(fixture.mirror(), topic).values().stream()
+                .mapToLong(state -> Objects.requireNonNull(state.position()).lmo())
+                .sum();
+    }
+
+    @Test
+    void aProducerThatWritesEveryThreeSecondsIsNamedWithTheDefaultQuietPeriod() {
+        MirrorFixture fixture = mirror("slow");
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        try (KafkaProducer<byte[], byte[]> producer = producer(Map.of())) {
+            ScheduledFuture<?> writing = timer.scheduleAtFixedRate(
+                    () -> producer.send(new ProducerRecord<>("slow", 0, null, new byte[1]))
+                            .isDone(),
+                    0,
+                    3,
+                    TimeUnit.SECONDS);
+            assertThat(run(8, "promote slow --timeout 8s").err()).contains("KM6001", "slow-0 (producer id");
+            writing.cancel(false);
+        } finally {
+            timer.shutdownNow();
+        }
+        assertThat(fixture.mirrors().states("slow", "slow").values())
+                .allMatch(state -> state.state() == StateName.MIRRORING);
+    }
+
+    @Test
+    void anOpenTransactionIsWaitedFor() {
+        MirrorFixture fixture = mirror("txn");
+        try (KafkaProducer<byte[], byte[]> producer =
+                producer(Map.of("transactional.id", "txn", "transaction.timeout.ms", 600_000))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            IntStream.range(0, 100)
+                    .forEach(number -> producer.send(new ProducerRecord<>("txn", 0, null, new byte[1]))
+                            .isDone());
+            producer.flush();
+            fixture.awaitMirrored(List.of("txn"));
+            assertThat(run(8, "promote txn --timeout 8s --quiet-period 1s").err())
+                    .contains("txn-0 has an open transaction on the source, from offset 10");
+            producer.commitTransaction();
+        }
+        run(0, "promote txn --quiet-period 1s");
+        assertThat(lmo(fixture, "txn"))
+                .as("10 records, 100 in the transaction, and its marker")
+                .isEqualTo(111);
+    }
+
+    @Test
+    void anUndiscoveredTopicAndItsGroupMoveAndLaterWritesAreNamed() {
+        MirrorFixture fixture = mirror("new");
+        run(0, "sync new");
+        TopicPartition late = new TopicPartition("new-late", 0);
+        Records.create(source, late.topic(), 1, 1);
+        Records.write(source, late.topic(), 1, 500);
+        try (Places there = new Places(source);
+                Places here = new Places(site.cluster())) {
+            there.commit("new-group", late, 400);
+            run(0, "promote new --quiet-period 1s --timeout 120s");
+            assertThat(lmo(fixture, late.topic())).isEqualTo(500);
+            assertThat(here.offset("new-group", late)).isEqualTo(400);
+
+            Records.write(source, late.topic(), 1, 5);
+            there.commit("new-group", late, 450);
+            assertThat(run(7, "promote new").out())
+                    .contains("new-late-0 is 5 offsets behind", "group new-group has offset 450");
+        }
+    }
+}
