@@ -35,7 +35,8 @@ public record StartRequestPlan(
         boolean confirmCut,
         long confirmedLoss,
         long fromMs,
-        long expiresMs) {
+        long expiresMs,
+        boolean replaceEmpty) {
     /** Failures whose remedy is --overwrite-local. */
     private static final Set<FailureCode> EMPTIED_BY_CONSENT = EnumSet.of(
             FailureCode.CUT_TO_EMPTY,
@@ -99,7 +100,11 @@ public record StartRequestPlan(
                             confirmCut,
                             confirmedLoss,
                             fromMs,
-                            expiresMs)));
+                            expiresMs,
+                            replaceEmpty)));
+            if (replaceEmpty) {
+                steps.add("replace destination topics of the same names that were never written to");
+            }
         }
         writes.addAll(OpenRequests.forgotten(view, mirror, stamp.nowMs()));
         writes.add(0, stamp.operation(mirror, "start", includes.texts()));

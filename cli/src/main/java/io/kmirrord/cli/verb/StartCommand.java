@@ -59,6 +59,12 @@ final class StartCommand extends MirrorVerb {
                     "Allow a destination log that contains its own records to be emptied and replicated from scratch.")
     private boolean overwriteLocal;
 
+    @Option(
+            names = "--replace-empty",
+            description =
+                    "Allow a different destination topic of the same name to be deleted and replaced, if it was never written to. Use it for a topic that a consumer auto-created; the consumer can keep running.")
+    private boolean replaceEmpty;
+
     @Option(names = "--confirm-cut", description = "Allow a truncation larger than max.cut.records or max.cut.bytes.")
     private boolean confirmCut;
 
@@ -111,7 +117,8 @@ final class StartCommand extends MirrorVerb {
                     confirmCut,
                     confirmedLoss,
                     fromMs(stamp.nowMs()),
-                    daemonsNowMs(destination) + Math.max(lives, 60_000));
+                    daemonsNowMs(destination) + Math.max(lives, 60_000),
+                    replaceEmpty);
             var decision = destination.readToEnd(view -> start.decide(view, stamp));
             if (preview || change.dryRun()) {
                 return preview(destination, carried, decision, start.expiresMs());

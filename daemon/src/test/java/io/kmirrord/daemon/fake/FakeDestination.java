@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
 /** A destination cluster in memory. Thread-safe by one lock. */
@@ -26,6 +27,7 @@ public final class FakeDestination implements DestinationAccess {
     private final List<Map<TopicPartition, List<Integer>>> preferred = new ArrayList<>();
     private final List<Long> drained = new ArrayList<>();
     private Map<Integer, Undrained> undrained = Map.of();
+    private Consumer<Topic> deleted = topic -> {};
 
     public synchronized void nodes(Set<Integer> registered, Set<Integer> voters) {
         brokers.clear();
@@ -138,6 +140,27 @@ public final class FakeDestination implements DestinationAccess {
             return CompletableFuture.failedFuture(new IllegalStateException("no topic " + topic));
         }
         topic(topic, present.id(), total);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Runs after each deletion, as a client that recreates the topic does. If it throws, the topic is not deleted. */
+    public synchronized void onDelete(Consumer<Topic> reaction) {
+        deleted = reaction;
+    }
+
+    @Override
+    public synchronized CompletableFuture<Void> deleteTopic(UUID id) {
+        Topic topic = topics.values().stream()
+                .filter(one -> one.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+        topics.remove(topic.name());
+        try {
+            deleted.accept(topic);
+        } catch (RuntimeException e) {
+            topic(topic);
+            return CompletableFuture.failedFuture(e);
+        }
         return CompletableFuture.completedFuture(null);
     }
 

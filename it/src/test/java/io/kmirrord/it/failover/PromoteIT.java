@@ -2,6 +2,7 @@
 package io.kmirrord.it.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
@@ -12,18 +13,26 @@ import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.process.Poll;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +109,65 @@ class PromoteIT {
         }
         assertThat(fixture.mirrors().states("slow", "slow").values())
                 .allMatch(state -> state.state() == StateName.MIRRORING);
+    }
+
+    @Test
+    void aTopicThatAConsumerKeepsCreatingIsNamedAndReplacedWhileTheConsumerRuns() throws Exception {
+        MirrorFixture fixture = mirror("auto");
+        Records.create(site.cluster(), "auto-written", 1, 1);
+        Records.write(site.cluster(), "auto-written", 1, 1);
+        AtomicInteger received = new AtomicInteger();
+        AtomicBoolean assigned = new AtomicBoolean();
+        AtomicBoolean running = new AtomicBoolean(true);
+        CompletableFuture<Void> consuming = CompletableFuture.runAsync(
+                () -> {
+                    try (Places here = new Places(site.cluster());
+                            KafkaConsumer<byte[], byte[]> consumer =
+                                    here.consumer("auto-reader", "auto.offset.reset", "earliest")) {
+                        consumer.subscribe(List.of("auto-new"));
+                        while (running.get()) {
+                            received.addAndGet(
+                                    consumer.poll(Duration.ofMillis(100)).count());
+                            assigned.set(!consumer.assignment().isEmpty());
+                        }
+                    }
+                },
+                task -> new Thread(task, "auto-reader").start());
+        try {
+            assertThat(Poll.until(Duration.ofSeconds(90), assigned::get)).isTrue();
+            for (String topic : List.of("auto-new", "auto-written")) {
+                Records.create(source, topic, 1, 1);
+                Records.write(source, topic, 1, 333);
+            }
+            assertThat(run(8, "promote auto").err())
+                    .contains("topic 'auto-new' exists on the destination", "--replace-empty", "333 offsets");
+
+            run(3, "start auto --topics auto-written --replace-empty");
+            assertThat(Objects.requireNonNull(site.offsets()
+                                    .of(List.of("auto-written"))
+                                    .get(new TopicPartition("auto-written", 0)))
+                            .highWatermark())
+                    .isOne();
+
+            run(0, "start auto --topics auto-new --replace-empty --timeout 120s");
+            fixture.awaitMirrored(List.of("auto-new"));
+            assertThat(Poll.until(Duration.ofSeconds(90), () -> received.get() == 333))
+                    .as("received: %s", received)
+                    .isTrue();
+            run(0, "config auto --add-exclude auto-written");
+            run(0, "promote auto --quiet-period 1s");
+        } finally {
+            running.set(false);
+            consuming.get();
+        }
+    }
+
+    /** The replacement relies on this behaviour of Kafka. */
+    @Test
+    void aTopicWithAMessageLimitOfZeroRejectsEveryWrite() {
+        Records.create(site.cluster(), new NewTopic("blocked", 1, (short) 1).configs(Map.of("max.message.bytes", "0")));
+        assertThatThrownBy(() -> Records.write(site.cluster(), "blocked", 1, 1))
+                .hasRootCauseInstanceOf(RecordTooLargeException.class);
     }
 
     @Test

@@ -273,6 +273,7 @@ public final class StateCodec {
             value.putIfAbsent("chosenStarts", mapper.createObjectNode());
         } else if (value.has("confirmCut")) {
             value.putIfAbsent("confirmedLoss", IntNode.valueOf(0));
+            value.putIfAbsent("replaceEmpty", mapper.getNodeFactory().booleanNode(false));
             value.putIfAbsent("fromMs", LongNode.valueOf(DaemonRequest.StartRequest.EARLIEST));
         }
         if (value.has("bridgeLinked")) {

@@ -42,6 +42,7 @@ public sealed interface DaemonRequest extends RecordValue {
      * @param generation of the topics that start, above all that were
      * @param confirmedLoss how many records that were written here may be cut, in all topics together
      * @param fromMs first record of new topics: {@link #EARLIEST}, {@link #LATEST}, or the oldest since this wall clock
+     * @param replaceEmpty whether another destination topic of the same name is deleted if it was never written to
      */
     record StartRequest(
             List<String> includes,
@@ -51,7 +52,8 @@ public sealed interface DaemonRequest extends RecordValue {
             boolean confirmCut,
             long confirmedLoss,
             long fromMs,
-            long expiresMs)
+            long expiresMs,
+            boolean replaceEmpty)
             implements TopicStart {
         /** All that the source has. */
         public static final long EARLIEST = -2;
@@ -61,6 +63,19 @@ public sealed interface DaemonRequest extends RecordValue {
         public StartRequest {
             includes = List.copyOf(includes);
             excludes = List.copyOf(excludes);
+        }
+
+        /** A request that replaces no topic. */
+        public StartRequest(
+                List<String> includes,
+                List<String> excludes,
+                long generation,
+                boolean overwriteLocal,
+                boolean confirmCut,
+                long confirmedLoss,
+                long fromMs,
+                long expiresMs) {
+            this(includes, excludes, generation, overwriteLocal, confirmCut, confirmedLoss, fromMs, expiresMs, false);
         }
 
         @Override

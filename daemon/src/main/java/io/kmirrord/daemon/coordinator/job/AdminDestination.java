@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,8 +35,10 @@ import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 
 /**
@@ -162,6 +165,13 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain) implements De
     public CompletableFuture<Void> createPartitions(String topic, int total) {
         return Answers.future(admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(total)))
                 .all());
+    }
+
+    @Override
+    public CompletableFuture<Void> deleteTopic(UUID id) {
+        Uuid topicId = new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+        return Answers.future(
+                admin.deleteTopics(TopicCollection.ofTopicIds(List.of(topicId))).all());
     }
 
     @Override

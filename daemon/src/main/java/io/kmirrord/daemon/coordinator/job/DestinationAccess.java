@@ -38,6 +38,8 @@ public interface DestinationAccess {
 
     CompletableFuture<Void> createPartitions(String topic, int total);
 
+    CompletableFuture<Void> deleteTopic(UUID id);
+
     /**
      * Puts the replicas of partitions in another order, whose first is preferred as leader, and asks for its election. No
      * replica is added or removed; partitions that are being reassigned are skipped.

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Claims topics for a mirror before they are created, so that of two mirrors that find the same topic at the same
@@ -39,7 +40,7 @@ public final class Claims {
     /**
      * Result of a write.
      *
-     * @param lost topics that another mirror has, with the reports about them
+     * @param lost topics that another mirror has, or whose name another topic keeps, with the reports about them
      * @param created topics
      * @param failed why others could not be created
      */
@@ -94,6 +95,11 @@ public final class Claims {
      * job that runs next.
      */
     Result write(List<StateRecord> records, Map<String, CreateTopic> requests) {
+        return write(records, requests, false);
+    }
+
+    /** @param replaceEmpty whether the operator allowed a {@link TopicReplacement} */
+    Result write(List<StateRecord> records, Map<String, CreateTopic> requests, boolean replaceEmpty) {
         calls.state().write(records);
         if (requests.isEmpty()) {
             written.run();
@@ -108,10 +114,28 @@ public final class Claims {
         calls.state().write(all);
         written.run();
         Map<String, String> failed = TopicCreation.create(calls.parts().controller(), won.values());
+        Map<String, Refusal> lost = new TreeMap<>(check.lost());
+        if (replaceEmpty) {
+            Map<String, Refusal> kept = new TopicReplacement(calls).run(won, failed);
+            // Withdrawn, so that the same command can be repeated.
+            calls.state()
+                    .write(Stream.concat(records.stream(), all.stream())
+                            .filter(record -> kept.keySet().stream().anyMatch(topic -> isClaim(record.key(), topic)))
+                            .map(record -> new StateRecord(record.key(), null))
+                            .toList());
+            won.keySet().removeAll(kept.keySet());
+            lost.putAll(kept);
+        }
         Set<String> created = new TreeSet<>(won.keySet());
         created.removeAll(failed.keySet());
         created.forEach(retries::created);
         failed.forEach((topic, why) -> retries.failed(topic, why, calls.nowMs()));
-        return new Result(check.lost(), created, failed);
+        return new Result(lost, created, failed);
+    }
+
+    private static boolean isClaim(RecordKey key, String topic) {
+        return (key instanceof RecordKey.MirrorTopic desired && desired.topic().equals(topic))
+                || (key instanceof RecordKey.ConfigSync configs
+                        && configs.topic().equals(topic));
     }
 }

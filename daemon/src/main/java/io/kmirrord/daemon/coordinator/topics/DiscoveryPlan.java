@@ -163,9 +163,8 @@ record DiscoveryPlan(
         return new Refusal(
                 Refusal.Code.EXISTS_AT_DESTINATION,
                 "topic '" + topic
-                        + "' was deleted on the destination, and another topic now has its name; stop it in this mirror."
-                        + " To replicate it from scratch, delete the other topic if its records are not needed, then"
-                        + " start it");
+                        + "' was deleted on the destination, and another topic now has its name; stop it in this mirror. "
+                        + TopicCheck.replacement(topic));
     }
 
     /** Mirroring over local data is for an operator to ask for. */

@@ -127,6 +127,9 @@ public final class StartJob {
         DestinationAccess.Described there = await(
                 "cannot describe the destination's topics",
                 () -> calls.parts().destination().describe(names));
+        if (request.replaceEmpty()) {
+            there = new TopicReplacement(calls).withoutEmpty(there, source);
+        }
         StartPlan.Decision decision =
                 StartPlan.of(facts, request, start.scope(), source, there.topics(), unfit(there, request));
         if (decision.refusal() != null) {
@@ -282,7 +285,7 @@ public final class StartJob {
                                 calls.mirror(), topic, start.request().generation(), start.settings(), own));
             }
         }
-        Claims.Result result = claims.write(records, retries);
+        Claims.Result result = claims.write(records, retries, start.request().replaceEmpty());
         result.lost().forEach((topic, refusal) -> report.created(topic, refusal.text()));
         result.created().forEach(topic -> report.created(topic, null));
         result.failed().forEach(report::created);

@@ -38,8 +38,8 @@ final class TopicCheck {
                     Refusal.Code.EXISTS_AT_DESTINATION,
                     name + " exists on the destination with topic id " + TopicIds.toText(there.id())
                             + ", but the source topic has id " + TopicIds.toText(topic.id())
-                            + ": they are different topics. Exclude the topic, or delete it on the destination if its"
-                            + " records are not needed");
+                            + ": they are different topics, and the source topic is not replicated. "
+                            + replacement(topic.name()));
         }
         if (there != null && there.partitions().size() > topic.partitions().size()) {
             return new Refusal(
@@ -62,6 +62,13 @@ final class TopicCheck {
                             + (EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY));
         }
         return null;
+    }
+
+    /** Returns the remedy for another topic of the same name. A deletion alone does not help while a client recreates it. */
+    static String replacement(String topic) {
+        return "If a client auto-created it and it was never written to, run mirrorctl start with --topics " + topic
+                + " --replace-empty. If it has records that are not needed, stop its producers and delete it first."
+                + " Otherwise exclude it";
     }
 
     /** Only a topic that is not here yet can begin later than at the source: what is here may be followed by a hole. */

@@ -80,8 +80,7 @@ final class TopicCreation {
         }
         String text = refusal.code() + ", " + refusal.getMessage();
         return refusal.code() == ErrorCode.EXISTS
-                ? text + ". Nothing was changed: exclude '" + request.name()
-                        + "' from the mirror, or delete the topic on the destination if its records are not needed"
+                ? text + ". Stop '" + request.name() + "' in this mirror. " + TopicCheck.replacement(request.name())
                 : text;
     }
 

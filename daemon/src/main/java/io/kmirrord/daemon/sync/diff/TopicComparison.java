@@ -84,12 +84,12 @@ public record TopicComparison(
                 found.add(differs(name, there.toString(), own.toString(), local(name)));
             }
         } else if (!there.id().equals(own.id())) {
-            found.add(differs(
-                    name,
-                    "topic id " + TopicIds.toText(there.id()),
-                    "topic id " + TopicIds.toText(own.id()),
-                    "a different topic with the same name; stop it and, if the records of one of the two are not"
-                            + " needed, delete that one and start the topic again"));
+            found.add(
+                    differs(
+                            name,
+                            "topic id " + TopicIds.toText(there.id()),
+                            "topic id " + TopicIds.toText(own.id()),
+                            "a different topic with the same name; stop it if it was started. If the destination topic was never written to, run mirrorctl start with --replace-empty; otherwise, if the records of one of the two are not needed, delete that one and start the topic again"));
         } else if (there.partitions() != own.partitions()) {
             found.add(differs(
                     name,

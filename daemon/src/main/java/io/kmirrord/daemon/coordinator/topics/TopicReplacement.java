@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.daemon.sync.configs.ConfigChange;
+import io.kmirrord.daemon.sync.configs.ConfigRefusal;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.TopicConfig;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces destination topics that were never written to by the mirror topics of the same names
+ * (hazards.md#auto-created-topics). Confined to one thread; blocks.
+ */
+record TopicReplacement(MirrorCalls calls) {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicReplacement.class);
+
+    /** A client can recreate a topic between its deletion and our creation. */
+    private static final int ATTEMPTS = 5;
+
+    /** Kafka cannot delete a topic on the condition that it is empty. With this limit at 0, a topic rejects every batch. */
+    private static final String LIMIT = TopicConfig.MAX_MESSAGE_BYTES_CONFIG;
+
+    private static final String NO_WRITES = "0";
+
+    /** Time for the leaders to apply the limit, and to complete the appends that preceded it. */
+    private static final long SETTLE_MS = 1_000;
+
+    /** Returns the destination's topics without those that can be replaced, as if they did not exist. */
+    DestinationAccess.Described withoutEmpty(DestinationAccess.Described there, SourceTopics source) {
+        Map<String, DestinationAccess.Topic> kept = new HashMap<>(there.topics());
+        kept.keySet()
+                .removeAll(empty(kept.values().stream()
+                        .filter(topic -> source.topics().containsKey(topic.name())
+                                && !Objects.requireNonNull(source.topics().get(topic.name()))
+                                        .id()
+                                        .equals(topic.id()))
+                        .toList()));
+        return new DestinationAccess.Described(kept, there.unreadable());
+    }
+
+    /** Returns the topics of which every partition is known to be empty. The size also shows records above the high watermark. */
+    private Set<String> empty(Collection<DestinationAccess.Topic> topics) {
+        Map<TopicPartition, Integer> leaders = new HashMap<>();
+        topics.forEach(topic -> topic.partitions().stream()
+                .filter(partition -> partition.leader() >= 0)
+                .forEach(partition ->
+                        leaders.put(new TopicPartition(topic.name(), partition.number()), partition.leader())));
+        if (leaders.isEmpty()) {
+            return Set.of();
+        }
+        Map<TopicPartition, Long> ends = await(() -> calls.parts().destination().ends(leaders.keySet()));
+        Map<TopicPartition, DestinationAccess.LogFigures> logs =
+                await(() -> calls.parts().destination().figures(leaders));
+        return topics.stream()
+                .filter(topic -> topic.partitions().stream()
+                        .map(partition -> new TopicPartition(topic.name(), partition.number()))
+                        .allMatch(partition -> {
+                            DestinationAccess.LogFigures log = logs.get(partition);
+                            return ends.getOrDefault(partition, -1L) == 0 && log != null && log.bytes() <= 0;
+                        }))
+                .map(DestinationAccess.Topic::name)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Replaces the topics that have the names of mirror topics whose creation failed.
+     *
+     * @param failed why topics were not created, by name; updated
+     * @return the topics whose name is still taken, with the reason
+     */
+    Map<String, Refusal> run(Map<String, CreateTopic> requests, Map<String, String> failed) {
+        Map<String, Refusal> kept = new TreeMap<>();
+        for (int attempt = 0; ; attempt++) {
+            Set<String> taken = new TreeSet<>(others(failed.keySet(), requests).keySet());
+            taken.removeAll(kept.keySet());
+            if (taken.isEmpty() || attempt == ATTEMPTS) {
+                taken.forEach(name -> kept.put(
+                        name, kept(name, "a client recreated it " + ATTEMPTS + " times; retry, or stop that client")));
+                failed.keySet().removeAll(kept.keySet());
+                return kept;
+            }
+            replace(taken, requests, failed, kept);
+        }
+    }
+
+    /** Returns the topics that exist under these names and are not the mirror topics. */
+    private Map<String, DestinationAccess.Topic> others(Set<String> names, Map<String, CreateTopic> requests) {
+        Map<String, DestinationAccess.Topic> found =
+                new HashMap<>(await(() -> calls.parts().destination().topics(Set.copyOf(names))));
+        found.values()
+                .removeIf(topic -> topic.id()
+                        .equals(Objects.requireNonNull(requests.get(topic.name()))
+                                .topicId()));
+        return found;
+    }
+
+    private void replace(
+            Set<String> names,
+            Map<String, CreateTopic> requests,
+            Map<String, String> failed,
+            Map<String, Refusal> kept) {
+        Map<String, ConfigChange> undo = rejectWrites(names, kept);
+        try {
+            await(() -> new CompletableFuture<Boolean>().completeOnTimeout(true, SETTLE_MS, TimeUnit.MILLISECONDS));
+            Map<String, DestinationAccess.Topic> others = others(undo.keySet(), requests);
+            Set<String> empty = empty(others.values());
+            others.forEach((name, topic) -> {
+                String problem =
+                        empty.contains(name) ? delete(topic) : "it has records, or a partition without a leader";
+                if (problem != null) {
+                    kept.put(name, kept(name, problem));
+                    return;
+                }
+                undo.remove(name);
+                // Immediately, because clients request the topic again as soon as they notice the deletion.
+                Map<String, String> again = TopicCreation.create(
+                        calls.parts().controller(), List.of(Objects.requireNonNull(requests.get(name))));
+                failed.remove(name);
+                failed.putAll(again);
+                LOG.info("mirror {}: deleted the empty topic {} (--replace-empty)", calls.mirror(), name);
+            });
+        } finally {
+            allowWrites(undo);
+        }
+    }
+
+    /** Returns how to undo it, for each topic that now rejects writes. */
+    private Map<String, ConfigChange> rejectWrites(Set<String> names, Map<String, Refusal> kept) {
+        Map<String, ConfigChange> changes = new HashMap<>();
+        Map<String, ConfigChange> undo = new HashMap<>();
+        await(() -> calls.parts().configs().read(names)).forEach((name, answer) -> {
+            String before =
+                    answer.configs() == null ? null : answer.configs().own().get(LIMIT);
+            if (answer.refusal() != null && answer.refusal().kind() != ConfigRefusal.Kind.MISSING) {
+                kept.put(
+                        name,
+                        kept(
+                                name,
+                                "its configs cannot be read: "
+                                        + answer.refusal().text()));
+            } else if (answer.configs() != null) {
+                changes.put(name, new ConfigChange(Map.of(LIMIT, NO_WRITES), Set.of()));
+                // A limit of 0 was left by a coordinator that ended at this step.
+                undo.put(
+                        name,
+                        before == null || before.equals(NO_WRITES)
+                                ? new ConfigChange(Map.of(), Set.of(LIMIT))
+                                : new ConfigChange(Map.of(LIMIT, before), Set.of()));
+            }
+        });
+        await(() -> calls.parts().configs().alter(changes)).forEach((name, refusal) -> {
+            undo.remove(name);
+            kept.put(
+                    name,
+                    kept(
+                            name,
+                            "its writes cannot be blocked: " + refusal.text()
+                                    + "; the daemons' principal needs ALTER_CONFIGS on it"));
+        });
+        return undo;
+    }
+
+    private void allowWrites(Map<String, ConfigChange> undo) {
+        if (!undo.isEmpty()) {
+            await(() -> calls.parts().configs().alter(undo))
+                    .forEach((name, refusal) -> LOG.warn(
+                            "mirror {}: topic {} rejects all writes until you remove its config {}={}: {}",
+                            calls.mirror(),
+                            name,
+                            LIMIT,
+                            NO_WRITES,
+                            refusal.text()));
+        }
+    }
+
+    /** Deletes by id, so that no later topic of the same name is hit. Returns why that failed, or null. */
+    private @Nullable String delete(DestinationAccess.Topic topic) {
+        try {
+            await(() -> calls.parts().destination().deleteTopic(topic.id()));
+            return null;
+        } catch (NoAnswerException e) {
+            return "it cannot be deleted: " + DaemonsPrincipal.refusal(e.reason(), "DELETE on topic " + topic.name());
+        }
+    }
+
+    private static Refusal kept(String name, String why) {
+        return new Refusal(
+                Refusal.Code.EXISTS_AT_DESTINATION,
+                "topic '" + name + "' exists on the destination and was not replaced: " + why);
+    }
+}
