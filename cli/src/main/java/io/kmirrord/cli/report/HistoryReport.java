@@ -29,6 +29,7 @@ public record HistoryReport(List<Row> operations) {
      * @param result null where the command did not stay until the end
      * @param details counts, positions and cuts by topic
      * @param rejected whether the coordinator rejected it; false also for records of releases that did not store that
+     * @param omittedTopics how many more topics it had than were recorded; null if all were
      */
     record Row(
             String at,
@@ -39,7 +40,8 @@ public record HistoryReport(List<Row> operations) {
             @Nullable Boolean done,
             @Nullable String result,
             Map<String, String> details,
-            boolean rejected) {
+            boolean rejected,
+            @Nullable Integer omittedTopics) {
         private String resultLine() {
             if (result == null) {
                 return "no result was recorded";
@@ -64,7 +66,8 @@ public record HistoryReport(List<Row> operations) {
                     outcome == null ? null : outcome.done(),
                     outcome == null ? null : outcome.message(),
                     outcome == null ? Map.of() : new TreeMap<>(outcome.details()),
-                    outcome != null && outcome.details().containsKey(REJECTED));
+                    outcome != null && outcome.details().containsKey(REJECTED),
+                    operation.omittedTopics() > 0 ? operation.omittedTopics() : null);
         }
     }
 
@@ -100,7 +103,8 @@ public record HistoryReport(List<Row> operations) {
         var lines = new ArrayList<String>();
         for (var row : operations) {
             lines.add(row.at + "  " + row.verb + " " + row.mirror + " by " + row.by
-                    + (row.topics.isEmpty() ? "" : ": " + Texts.some(row.topics)));
+                    + (row.topics.isEmpty() ? "" : ": " + Texts.some(row.topics))
+                    + (row.omittedTopics == null ? "" : ", and " + row.omittedTopics + " that were not recorded"));
             lines.add("  " + row.resultLine());
             row.details.forEach((name, value) -> {
                 // Positions and cuts have their topic behind a dot.

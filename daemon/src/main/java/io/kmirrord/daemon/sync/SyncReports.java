@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync;
 
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -22,6 +23,11 @@ public final class SyncReports {
 
     /** Of a report, whose record must stay small. */
     private static final int SKIPPED_SHOWN = 100;
+
+    /** A group id can have 32,767 bytes, and a text can list all partitions of a topic. */
+    private static final int NAME_CHARS = 500;
+
+    private static final int TEXT_CHARS = 2_000;
 
     private SyncReports() {}
 
@@ -54,6 +60,11 @@ public final class SyncReports {
                 .limit(SKIPPED_SHOWN)
                 .sorted()
                 .map(skipped::get)
+                .map(one -> new Skipped(
+                        one.kind(),
+                        RecordSize.shortened(one.name(), NAME_CHARS),
+                        one.reason(),
+                        RecordSize.shortened(one.text(), TEXT_CHARS)))
                 .toList();
     }
 

@@ -10,7 +10,11 @@ import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.it.fixture.Sites;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
@@ -19,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -168,6 +173,27 @@ class PromoteIT {
         Records.create(site.cluster(), new NewTopic("blocked", 1, (short) 1).configs(Map.of("max.message.bytes", "0")));
         assertThatThrownBy(() -> Records.write(site.cluster(), "blocked", 1, 1))
                 .hasRootCauseInstanceOf(RecordTooLargeException.class);
+    }
+
+    /** Only the desired states exist: the size of the command's records does not depend on more. */
+    @Test
+    void aMirrorWhoseTopicNamesExceedARecordIsStopped() {
+        MirrorFixture fixture = mirror("large");
+        fixture.mirrors()
+                .write(IntStream.range(0, 4_000)
+                        .mapToObj(number -> new StateRecord(
+                                new RecordKey.MirrorTopic(
+                                        "large", "t".repeat(240) + number, System.currentTimeMillis(), 0, "op"),
+                                new RecordValue.MirrorTopic(new UUID(7, number), Desired.PAUSED, false, false, 0)))
+                        .toList());
+        Console stopped = Console.at(site.cluster(), "failover", "large", "--yes", "--no-wait");
+        assertThat(stopped.exitCode()).as(stopped.err()).isZero();
+        assertThat(Poll.until(
+                        Duration.ofSeconds(90),
+                        () -> fixture.mirrors().states("large", "large").values().stream()
+                                .allMatch(state -> state.state() == StateName.STOPPED)))
+                .isTrue();
+        assertThat(run(0, "history large").out()).contains("that were not recorded");
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.writer;
 
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -12,8 +13,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Records as bytes, where they belong. Pure function. */
 final class Encoded {
-    /** Below what brokers and producers accept by default. */
-    static final int MAX_RECORD_BYTES = 900_000;
 
     private Encoded() {}
 
@@ -22,13 +21,14 @@ final class Encoded {
         List<ProducerRecord<byte[], byte[]>> encoded = new ArrayList<>(records.size());
         for (StateRecord record : records) {
             byte[] key = codec.encode(record.key());
-            byte[] value = codec.encode(checked(record).value());
+            byte[] value = codec.encode(RecordSize.fitted(checked(record)).value());
             long bytes = key.length + (value == null ? 0L : value.length);
-            if (bytes > MAX_RECORD_BYTES) {
+            if (bytes > RecordSize.MAX_BYTES) {
                 throw new StateTopicException(
                         Reason.INVALID,
                         "the record of " + record.key() + " has " + bytes + " bytes; accepted: at most "
-                                + MAX_RECORD_BYTES + ". Reduce the number of patterns or settings of the mirror");
+                                + RecordSize.MAX_BYTES
+                                + ". Use patterns instead of long lists of topic names, or fewer settings");
             }
             encoded.add(new ProducerRecord<>(topic, StatePartitions.of(record.key()), key, value));
         }

@@ -276,6 +276,9 @@ public final class StateCodec {
             value.putIfAbsent("replaceEmpty", mapper.getNodeFactory().booleanNode(false));
             value.putIfAbsent("fromMs", LongNode.valueOf(DaemonRequest.StartRequest.EARLIEST));
         }
+        if (value.has("claimedBy")) {
+            value.putIfAbsent("omittedTopics", IntNode.valueOf(0));
+        }
         if (value.has("bridgeLinked")) {
             value.putIfAbsent("problem", TextNode.valueOf(""));
             value.putIfAbsent("allowedAddresses", mapper.nullNode());

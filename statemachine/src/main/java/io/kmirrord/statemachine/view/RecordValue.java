@@ -192,11 +192,25 @@ public sealed interface RecordValue
      * Operation of an operator. Claimed by the client, not proved: the broker's authorizer log proves.
      *
      * @param verb of mirrorctl
+     * @param omittedTopics how many more topics it had than fit into the record
      */
-    record Operation(String verb, List<String> topics, String claimedBy, String host, String clientVersion, long atMs)
+    record Operation(
+            String verb,
+            List<String> topics,
+            String claimedBy,
+            String host,
+            String clientVersion,
+            long atMs,
+            int omittedTopics)
             implements RecordValue {
         public Operation {
             topics = List.copyOf(topics);
+        }
+
+        /** With all of its topics. */
+        public Operation(
+                String verb, List<String> topics, String claimedBy, String host, String clientVersion, long atMs) {
+            this(verb, topics, claimedBy, host, clientVersion, atMs, 0);
         }
     }
 

@@ -6,6 +6,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
@@ -100,6 +101,7 @@ public final class Claims {
 
     /** @param replaceEmpty whether the operator allowed a {@link TopicReplacement} */
     Result write(List<StateRecord> records, Map<String, CreateTopic> requests, boolean replaceEmpty) {
+        records.forEach(Claims::requireFit);
         calls.state().write(records);
         if (requests.isEmpty()) {
             written.run();
@@ -131,6 +133,21 @@ public final class Claims {
         created.forEach(retries::created);
         failed.forEach((topic, why) -> retries.failed(topic, why, calls.nowMs()));
         return new Result(lost, created, failed);
+    }
+
+    /** A write that is too large would be retried until the request expires, without an outcome. */
+    private static void requireFit(StateRecord record) {
+        long bytes = RecordSize.of(record);
+        if (bytes > RecordSize.MAX_BYTES) {
+            String size = " would have " + bytes + " bytes; accepted: at most " + RecordSize.MAX_BYTES + ". ";
+            throw new RefusedException(
+                    Refusal.Code.STATE_NOT_WRITTEN,
+                    record.key() instanceof RecordKey.MirrorTopic desired
+                            ? "the desired state of topic '" + desired.topic() + "'" + size
+                                    + "It holds an offset for each partition: start the topic without --from, and delete it on the destination first if it exists there and its records are not needed"
+                            : "the mirror's definition" + size
+                                    + "Use patterns instead of long lists of topic names, or several mirrors");
+        }
     }
 
     private static boolean isClaim(RecordKey key, String topic) {

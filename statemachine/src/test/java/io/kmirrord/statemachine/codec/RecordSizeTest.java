@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class RecordSizeTest {
+    private static final List<String> TOPICS = IntStream.range(0, 50_000)
+            .mapToObj(number -> "t".repeat(240) + number)
+            .toList();
+
+    private static RecordValue fitted(RecordKey key, RecordValue value) {
+        StateRecord record = RecordSize.fitted(new StateRecord(key, value));
+        assertThat(RecordSize.of(record)).isLessThanOrEqualTo(RecordSize.MAX_BYTES);
+        return Objects.requireNonNull(record.value());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50000, true", "3500, false"})
+    void anOperationKeepsTheTopicsThatFitAndCountsTheOthers(int count, boolean shortened) {
+        RecordValue.Operation stored = (RecordValue.Operation) fitted(
+                new RecordKey.Operation("m", "op"),
+                new RecordValue.Operation("failover", TOPICS.subList(0, count), "ada", "host", "1", 5));
+        assertThat(stored.topics().size() + stored.omittedTopics()).isEqualTo(count);
+        assertThat(stored.omittedTopics() > 0).isEqualTo(shortened);
+    }
+
+    @Test
+    void anOutcomeKeepsItsResultAndTotals() {
+        Map<String, String> details =
+                new HashMap<>(Map.of("transactions aborted", "3", "code", "LAG", "huge", "\"".repeat(500_000)));
+        TOPICS.forEach(topic -> details.put("stopped." + topic, "0:5/1200+0"));
+        RecordValue.Outcome stored = (RecordValue.Outcome) fitted(
+                new RecordKey.OperationOutcome("m", "op"),
+                new RecordValue.Outcome(false, "\u0001\u20ac".repeat(500_000), 1, 5, details));
+        assertThat(stored.done()).isFalse();
+        assertThat(stored.message()).endsWith("(1000000 characters)");
+        assertThat(stored.details().get("transactions aborted")).isEqualTo("3");
+        assertThat(stored.details().get("code")).isEqualTo("LAG");
+        assertThat(stored.details().get(RecordSize.OMITTED))
+                .isEqualTo(Integer.toString(details.size() - (stored.details().size() - 1)));
+    }
+
+    @Test
+    void stateIsNeverShortened() {
+        StateRecord definition = new StateRecord(
+                new RecordKey.Mirror("m", 1, "op"),
+                new RecordValue.Mirror(Map.of(), TOPICS, List.of(), null, 1, false, 5));
+        assertThat(RecordSize.fitted(definition)).isSameAs(definition);
+    }
+}
