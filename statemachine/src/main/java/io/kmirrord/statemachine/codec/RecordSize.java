@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.codec;
 
+import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
@@ -8,10 +9,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Keeps records below the size that brokers accept. Operations and outcomes only describe a change, so they are shortened:
- * their size must never prevent a failover or hide a result. All other records are state, and are never altered. Pure.
+ * their size must never prevent a failover or hide a result. All other records are state, and lose nothing. Pure.
  */
 public final class RecordSize {
     /** Of key and value together. Below what brokers and producers accept by default. */
@@ -24,6 +27,9 @@ public final class RecordSize {
     private static final int LIST_BYTES = 700_000;
 
     private static final int MESSAGE_CHARS = 20_000;
+    /** A salvage id without its topic. A whole one has a hyphen before the partition number. */
+    private static final Pattern ABBREVIATED = Pattern.compile("[0-9]{1,10}/");
+
     private static final StateCodec CODEC = new StateCodec();
 
     private RecordSize() {}
@@ -34,7 +40,7 @@ public final class RecordSize {
         return CODEC.encode(record.key()).length + (value == null ? 0L : value.length);
     }
 
-    /** Returns an operation or an outcome that is too large in a shorter form, and any other record as it is. */
+    /** Returns a record that is too large in a shorter form, if it has one, and any other record as it is. */
     public static StateRecord fitted(StateRecord record) {
         if (record.value() instanceof RecordValue.Operation operation && of(record) > MAX_BYTES) {
             return new StateRecord(record.key(), shortened(operation));
@@ -42,7 +48,32 @@ public final class RecordSize {
         if (record.value() instanceof RecordValue.Outcome outcome && of(record) > MAX_BYTES) {
             return new StateRecord(record.key(), shortened(outcome));
         }
+        if (record.value() instanceof RecordValue.GroupSync sync && of(record) > MAX_BYTES) {
+            String folder = folder(record.key());
+            return withCuts(record.key(), sync, id -> id.startsWith(folder) ? id.substring(folder.length()) : id);
+        }
         return record;
+    }
+
+    /** Returns a stored record with what {@link #fitted} abbreviated: the topic's name in the ids of its salvages. */
+    static StateRecord restored(StateRecord record) {
+        return record.value() instanceof RecordValue.GroupSync sync
+                ? withCuts(
+                        record.key(), sync, id -> ABBREVIATED.matcher(id).lookingAt() ? folder(record.key()) + id : id)
+                : record;
+    }
+
+    private static String folder(RecordKey key) {
+        return (key instanceof RecordKey.ShareGroupSync share ? share.topic() : ((RecordKey.GroupSync) key).topic())
+                + "-";
+    }
+
+    private static StateRecord withCuts(RecordKey key, RecordValue.GroupSync sync, UnaryOperator<String> id) {
+        List<String> ids = sync.cutsFollowed().stream().map(id).toList();
+        return new StateRecord(
+                key,
+                new RecordValue.GroupSync(
+                        sync.revision(), sync.partitions(), ids, sync.cutsOwed(), sync.ownPlaces(), sync.atMs()));
     }
 
     private static RecordValue.Operation shortened(RecordValue.Operation operation) {

@@ -145,7 +145,8 @@ public final class StateCodec {
                                 + new String(encode(decodedKey), StandardCharsets.UTF_8));
             }
             RecordValue decodedValue = value == null ? null : read(value, VALUES);
-            return new Decoded.Known(checked(new StateRecord(decodedKey, decodedValue), rules));
+            return new Decoded.Known(
+                    checked(RecordSize.restored(new StateRecord(decodedKey, decodedValue).checked()), rules));
         } catch (UnreadableException e) {
             return unreadable(e.cause, e.detail);
         } catch (JsonProcessingException e) {

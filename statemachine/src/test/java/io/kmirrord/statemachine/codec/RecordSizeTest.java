@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RecordSizeTest {
     private static final List<String> TOPICS = IntStream.range(0, 50_000)
@@ -50,6 +51,21 @@ final class RecordSizeTest {
         assertThat(stored.details().get("code")).isEqualTo("LAG");
         assertThat(stored.details().get(RecordSize.OMITTED))
                 .isEqualTo(Integer.toString(details.size() - (stored.details().size() - 1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theGroupSyncOfATopicWithManyTruncationsFitsAndLosesNothing(boolean share) {
+        String topic = "7".repeat(249);
+        List<Integer> partitions = IntStream.range(0, 20_000).boxed().toList();
+        List<String> ids = partitions.stream()
+                .map(number -> topic + "-" + number + "/1798000000000-1048576-12")
+                .toList();
+        RecordKey key = share ? new RecordKey.ShareGroupSync("m", topic, 5) : new RecordKey.GroupSync("m", topic, 5);
+        RecordValue sync = new RecordValue.GroupSync(1, partitions, ids, List.of(), List.of(), 5);
+        StateCodec codec = new StateCodec();
+        Decoded read = codec.decode(codec.encode(key), codec.encode(fitted(key, sync)));
+        assertThat(read.equals(new Decoded.Known(new StateRecord(key, sync)))).isTrue();
     }
 
     @Test

@@ -210,7 +210,7 @@ final class StartPlanTest {
     @Test
     void anotherTopicOfTheNameOrMorePartitionsAtTheDestinationAreRefused() {
         there("a", OTHER, 2);
-        refused(Refusal.Code.EXISTS_AT_DESTINATION, "Exclude the topic, or delete it on the destination", 5, "a");
+        refused(Refusal.Code.EXISTS_AT_DESTINATION, "--topics a --replace-empty", 5, "a");
         there("a", A, 3);
         refused(Refusal.Code.MORE_PARTITIONS_AT_DESTINATION, "3 partitions on the destination and 2", 5, "a");
         there("a", A, 1);
