@@ -48,14 +48,14 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         if (at.base().recovery() || memory.touch() == Touch.MIRRORED) {
             return log.leo();
         }
-        if (at.base().position() instanceof SourcePosition.Known known) {
-            return common(log, known.lme(), known.lmo());
-        }
         Position own = memory.lastStop();
-        if (own != null && own.isKnown() && own.sourceClusterId().equals(memory.sourceClusterId())) {
-            return common(log, own.lme(), own.lmo());
-        }
-        return log.logStart();
+        long atOwnStop = own != null && own.isKnown() && own.sourceClusterId().equals(memory.sourceClusterId())
+                ? common(log, own.lme(), own.lmo())
+                : log.logStart();
+        // The source keeps the position of an earlier failback, which a drill since then has passed.
+        return at.base().position() instanceof SourcePosition.Known known
+                ? Math.max(common(log, known.lme(), known.lmo()), atOwnStop)
+                : atOwnStop;
     }
 
     private static long common(LocalLog log, int lme, long lmo) {
@@ -240,7 +240,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         LocalLog log = measuring.log();
         PlannedCut planned = measuring.cut();
         Failure over = CutDecision.overLimit(
-                log, planned, event.bytes(), state.core().settings().limits(), consent());
+                log, planned, event.bytes(), event.ownRecords(), state.core().settings().limits(), consent());
         if (over != null) {
             return Entry.failed(state, over, now);
         }

@@ -8,7 +8,7 @@ import java.util.List;
  * Records that a generation removed from the log, all of them saved before. Immutable.
  *
  * @param count of cuts, 0 or more
- * @param records in all of them, markers of transactions included
+ * @param records in all of them, including the clients' transaction markers and excluding the control records of stops
  * @param bytes in all of them
  * @param newest the last ones, oldest first; a state must stay small
  */

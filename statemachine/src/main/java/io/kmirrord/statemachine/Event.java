@@ -109,8 +109,13 @@ public sealed interface Event {
      *
      * @param bytes that it removes
      * @param nextEpoch epoch of the first source batch at or above the cut; without one, the source leader epoch
+     * @param ownRecords control records of stops among what it removes
      */
-    record CutMeasured(EffectId id, long bytes, int nextEpoch) implements Result {
+    record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords) implements Result {
+        /** Creates the result for a cut that removes no control record. */
+        public CutMeasured(EffectId id, long bytes, int nextEpoch) {
+            this(id, bytes, nextEpoch, 0);
+        }
         @Override
         public <R> R accept(EventHandler<R> handler) {
             return handler.cutMeasured(this);

@@ -352,4 +352,17 @@ final class PreparingTest {
         assertThat(walk.led())
                 .isEqualTo(new PartitionState.Preparing(walk.led().core(), new PreparingJob.CheckingSource()));
     }
+
+    /** The source still has the position of the failback before this mirror's last generation. */
+    @ParameterizedTest
+    @CsvSource({"2, 20, 60", "1048576, 70, 70"})
+    void aStartKeepsTheLogUpToTheLaterOfBothStops(int lme, long lmo, long kept) {
+        Walk walk = Walk.stopped()
+                .request(desired(2, 0, Desired.MIRRORING))
+                .position(new SourcePosition.Known(lme, lmo, 0), 5)
+                .fenced()
+                .described(log(80, new EpochStart(2, 0), new EpochStart(5, 20), new EpochStart(E, 60)));
+        walk.result(id -> new Event.EpochAnswered(id, Math.max(lme, 5), 90));
+        assertThat(walk.last().effects()).containsExactly(new Effect.CompareTail(walk.id(), kept));
+    }
 }

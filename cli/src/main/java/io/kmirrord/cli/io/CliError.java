@@ -89,7 +89,7 @@ public enum CliError {
     TOPIC_STOPPED(
             2009,
             "topic '%s' of mirror '%s' is stopped",
-            "to mirror it again, first preview the effect with `mirrorctl start {2:MIRROR} --topics {1:TOPIC} --dry-run`"),
+            "after a failover or promotion, run `mirrorctl plan failback {2:MIRROR}`; to end a drill, follow docs/runbooks/drill.md"),
     STATE_TOPIC_MISSING(
             2010,
             "the state topic does not exist: %s",

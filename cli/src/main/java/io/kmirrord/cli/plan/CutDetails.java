@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * may be behind them, and loses what is pruned. Pure.
  *
  * @param cuts how many
- * @param records in all of them, markers of transactions included
+ * @param records in all of them, including the clients' transaction markers and excluding the control records of stops
  * @param bytes in all of them
  * @param topics of topics that were cut: {@code partition:REASON from..end records/bytes} of each cut, comma-separated
  */

@@ -111,6 +111,16 @@ public record StartRequestPlan(
         return new Decision(new Plan(steps, writes, goals, List.of()), request, generation);
     }
 
+    /** Returns the stopped topics of the mirror that this start selects, sorted. */
+    public List<String> stoppedTopics(StateView view) {
+        return view.topics(mirror).values().stream()
+                .filter(desired -> desired.state() == Desired.STOPPED)
+                .map(StateView.DesiredTopic::topic)
+                .filter(topic -> (includes.isEmpty() || includes.matches(topic)) && !excludes.matches(topic))
+                .sorted()
+                .toList();
+    }
+
     private String consentText() {
         return (overwriteLocal ? " --overwrite-local" : "") + (confirmCut ? " --confirm-cut" : "");
     }

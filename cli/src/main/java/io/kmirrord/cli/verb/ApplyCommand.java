@@ -109,8 +109,8 @@ final class ApplyCommand extends ClusterVerb {
                         Outcome.LEFT,
                         List.of(),
                         List.of("not in the file, but kept because it has topics: "
-                                + Texts.some(other.topics().keySet()) + "; run `mirrorctl delete " + other.mirror()
-                                + "` once they are STOPPED")));
+                                + Texts.some(other.topics().keySet())
+                                + "; a failback needs the offsets at which they stop")));
             }
         }
         return rows;

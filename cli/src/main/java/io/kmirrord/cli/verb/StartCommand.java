@@ -3,6 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Patterns;
@@ -11,6 +12,7 @@ import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.FailbackReport;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -98,7 +100,7 @@ final class StartCommand extends MirrorVerb {
                 new StartCommand(true),
                 "failback",
                 "Previews what a failback would truncate on the former source.",
-                "Nothing is changed. Connect to the former source as the destination, and name its mirror that reads from the active cluster.");
+                "Nothing is changed. Connect to the former source as the destination, and name its mirror that reads from the active cluster. On the cluster that took over, it prints the steps of a failback instead.");
     }
 
     @Override
@@ -120,8 +122,11 @@ final class StartCommand extends MirrorVerb {
                     daemonsNowMs(destination) + Math.max(lives, 60_000),
                     replaceEmpty);
             var decision = destination.readToEnd(view -> start.decide(view, stamp));
-            if (preview || change.dryRun()) {
-                return preview(destination, carried, decision, start.expiresMs());
+            if (preview) {
+                return planFailback(destination, carried, decision, start);
+            }
+            if (change.dryRun()) {
+                return print(withoutEmptyDetails(preview(destination, carried, decision, start.expiresMs())));
             }
             carried.write(destination, decision.plan());
             if (!change.waits()) {
@@ -139,8 +144,44 @@ final class StartCommand extends MirrorVerb {
         };
     }
 
+    /** Previews the start only where it is a failback: on the cluster that took over, it would discard the applications' writes. */
+    private int planFailback(
+            Destination destination, Change carried, StartRequestPlan.Decision decision, StartRequestPlan start) {
+        List<String> stopped = destination.read(start::stoppedTopics);
+        ChangeReport report;
+        try {
+            report = preview(destination, carried, decision, start.expiresMs());
+        } catch (CliException e) {
+            throw stopped.isEmpty()
+                    ? e
+                    : e.withRemedy(
+                            "if this cluster took over at the last failover, run the failback on the former source once it is"
+                                    + " up, as in docs/runbooks/failback.md; otherwise " + e.remedy());
+        }
+        String reported = report.details().get(DaemonRequest.StartPreview.TAKEN_OVER);
+        List<String> takenOver = reported == null ? stopped : names(reported);
+        return print(
+                takenOver.isEmpty()
+                        ? withoutEmptyDetails(report)
+                        : FailbackReport.of(mirror, takenOver, reported != null));
+    }
+
+    private static ChangeReport withoutEmptyDetails(ChangeReport report) {
+        Map<String, String> details = new TreeMap<>(report.details());
+        details.values().removeIf(String::isEmpty);
+        return new ChangeReport(
+                report.verb(),
+                report.mirror(),
+                report.phase(),
+                report.steps(),
+                report.partitions(),
+                report.notes(),
+                details);
+    }
+
     /** Only the daemons know what is at the source, and what would be cut here. */
-    private int preview(Destination destination, Change carried, StartRequestPlan.Decision decision, long expiresMs) {
+    private ChangeReport preview(
+            Destination destination, Change carried, StartRequestPlan.Decision decision, long expiresMs) {
         var notes = new ArrayList<String>();
         var details = new TreeMap<String, String>();
         for (var record : decision.plan().records()) {
@@ -150,14 +191,18 @@ final class StartCommand extends MirrorVerb {
                 var outcome = new CoordinatorAnswer(this, "preview", message -> List.of(), change.timeout())
                         .await(destination, carried.waiter(destination), request, expiresMs);
                 if (!outcome.done()) {
-                    throw CliError.REFUSED_BY_DAEMON.with("start", mirror, outcome.message(), lines(outcome.details()));
+                    throw CliError.REFUSED_BY_DAEMON.with(
+                            "preview",
+                            mirror,
+                            "the start would be rejected: " + outcome.message(),
+                            lines(outcome.details()));
                 }
                 notes.add(outcome.message());
                 details.putAll(outcome.details());
             }
         }
-        return print(new ChangeReport(
-                "start", mirror, ChangeReport.Phase.DRY_RUN, decision.plan().steps(), List.of(), notes, details));
+        return new ChangeReport(
+                "start", mirror, ChangeReport.Phase.DRY_RUN, decision.plan().steps(), List.of(), notes, details);
     }
 
     /** Waits for the daemon's answer, if there is a request, and then for every topic that starts. */

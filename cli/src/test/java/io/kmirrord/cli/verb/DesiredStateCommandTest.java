@@ -171,7 +171,12 @@ final class DesiredStateCommandTest {
         cluster.state.seed(new StateRecord(
                 new RecordKey.MirrorTopic("west", "users", Samples.GENERATION, 1, "op-0"),
                 new RecordValue.MirrorTopic(Samples.id("users"), Desired.STOPPED, false, false, 1)));
-        refused(cluster, cluster.run("resume", "west", "--topics", "users"), CliError.TOPIC_STOPPED, "users", "start");
+        refused(
+                cluster,
+                cluster.run("resume", "west", "--topics", "users"),
+                CliError.TOPIC_STOPPED,
+                "users",
+                "plan failback west");
         var run = cluster.run("pause", "west", "--no-wait");
         assertThat(run.out()).contains("users is stopped and was skipped");
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).hasSize(1);

@@ -89,7 +89,7 @@ final class Effects {
             return salvage.measure(partition, it.fromOffset())
                     .thenCombine(
                             source.nextEpoch(partition, it.fromOffset()),
-                            (bytes, epoch) -> new Event.CutMeasured(it.id(), bytes, epoch));
+                            (content, epoch) -> new Event.CutMeasured(it.id(), content.bytes(), epoch, content.ownRecords()));
         }
         if (effect instanceof Effect.Salvage it) {
             return source.clusterId(partition)

@@ -38,18 +38,19 @@ final class Salvage {
         this.io = io;
     }
 
-    /** Returns the number of bytes that a cut removes. */
-    CompletableFuture<Long> measure(MirrorPartition partition, long from) {
-        return measure(partition, from, 0);
+    /** Reads what a cut removes. */
+    CompletableFuture<CutContent> measure(MirrorPartition partition, long from) {
+        return measure(partition, from, new CutContent());
     }
 
-    private CompletableFuture<Long> measure(MirrorPartition partition, long from, long counted) {
+    private CompletableFuture<CutContent> measure(MirrorPartition partition, long from, CutContent content) {
         return local.read(partition, from, READ_BYTES).thenCompose(records -> {
-            long bytes = counted + records.records().remaining();
-            long next = nextOffset(partition, records, headers(records), from);
+            List<BatchHeader> headers = headers(records);
+            content.add(headers);
+            long next = nextOffset(partition, records, headers, from);
             return next >= records.logEndOffset()
-                    ? CompletableFuture.completedFuture(bytes)
-                    : measure(partition, next, bytes);
+                    ? CompletableFuture.completedFuture(content)
+                    : measure(partition, next, content);
         });
     }
 
@@ -68,8 +69,9 @@ final class Salvage {
     CompletableFuture<Saved> save(MirrorPartition partition, Effect.Salvage effect, @Nullable String sourceClusterId) {
         SalvageSubject subject = new SalvageSubject(
                 partition.id(), partition.topic(), effect.id(), effect.reason(), sourceClusterId, effect.fromOffset());
+        CutContent content = new CutContent();
         return CompletableFuture.supplyAsync(() -> open(subject, effect.bytes()), io)
-                .thenCompose(draft -> copy(partition, draft, effect.fromOffset())
+                .thenCompose(draft -> copy(partition, draft, content, effect.fromOffset())
                         .thenApplyAsync(end -> seal(draft, end), io)
                         .whenCompleteAsync((saved, problem) -> draft.close(), io));
     }
@@ -89,14 +91,14 @@ final class Salvage {
     }
 
     /** Completes with the offset after the last batch. */
-    private CompletableFuture<Long> copy(MirrorPartition partition, SalvageDraft draft, long from) {
+    private CompletableFuture<Long> copy(MirrorPartition partition, SalvageDraft draft, CutContent content, long from) {
         return local.read(partition, from, READ_BYTES).thenCompose(records -> {
             List<BatchHeader> headers = headers(records);
             long next = nextOffset(partition, records, headers, from);
-            return CompletableFuture.runAsync(() -> append(draft, records, headers), io)
+            return CompletableFuture.runAsync(() -> append(draft, content, records, headers), io)
                     .thenCompose(nothing -> next >= records.logEndOffset()
                             ? CompletableFuture.completedFuture(records.logEndOffset())
-                            : copy(partition, draft, next));
+                            : copy(partition, draft, content, next));
         });
     }
 
@@ -117,12 +119,10 @@ final class Salvage {
         return next;
     }
 
-    private void append(SalvageDraft draft, Response.Records records, List<BatchHeader> headers) {
+    private void append(SalvageDraft draft, CutContent content, Response.Records records, List<BatchHeader> headers) {
+        content.add(headers);
         try {
-            draft.append(
-                    records.records(),
-                    headers.size(),
-                    headers.stream().mapToLong(BatchHeader::recordCount).sum());
+            draft.append(records.records(), headers.size(), content.records() - draft.records());
         } catch (IOException e) {
             throw failed(e);
         }
@@ -131,7 +131,7 @@ final class Salvage {
     private Saved seal(SalvageDraft draft, long end) {
         try {
             if (draft.bytes() > 0) {
-                draft.seal(end);
+                store.removeRepeated(draft.seal(end));
                 saved.run();
             }
             return new Saved(end, draft.records(), draft.bytes());

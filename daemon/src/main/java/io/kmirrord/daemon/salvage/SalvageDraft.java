@@ -38,7 +38,7 @@ public final class SalvageDraft implements AutoCloseable {
         this.channel = Durable.open(store.draftOf(file));
     }
 
-    /** Returns the records written, markers of transactions included. */
+    /** Returns the records written, including the clients' transaction markers and excluding the control records of stops. */
     public long records() {
         return records;
     }
@@ -52,7 +52,7 @@ public final class SalvageDraft implements AutoCloseable {
      *
      * @param content from position to limit; neither is moved
      * @param batchCount in it
-     * @param recordCount in it
+     * @param recordCount by which it changes {@link #records}; negative if it shows that a stop wrote earlier markers
      * @throws IOException if the disk takes no more of it; the draft is to be closed then
      */
     public void append(ByteBuffer content, int batchCount, long recordCount) throws IOException {

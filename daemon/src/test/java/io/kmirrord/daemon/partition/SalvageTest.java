@@ -90,7 +90,7 @@ final class SalvageTest {
 
     @Test
     void everyBatchIsSavedAsItLiesInTheLog() throws IOException {
-        assertThat(salvage.measure(PARTITION, 60).join()).isEqualTo(BYTES);
+        assertThat(salvage.measure(PARTITION, 60).join().bytes()).isEqualTo(BYTES);
         assertThat(save(60)).isEqualTo(new Salvage.Saved(74, 10, BYTES));
         SalvageManifest manifest = store.list().get(0);
         ByteBuffer log = ByteBuffer.allocate(BYTES);

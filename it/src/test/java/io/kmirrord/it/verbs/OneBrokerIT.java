@@ -182,10 +182,10 @@ class OneBrokerIT {
         assertThat(mirrorctl(ExitCode.PARTIAL, "start", "west", "--confirm-loss", "3")
                         .out())
                 .contains("CUT_TO_EMPTY")
-                .contains("records cut: 4 (")
+                .contains("records cut: 2 (")
                 .contains("in 2 truncations)");
         assertThat(ok("start", "west", "--topics", "empty", "--overwrite-local").out())
-                .contains("records cut: 2 (")
+                .contains("records cut: 1 (")
                 .contains("in 1 truncation)");
         requireStates("MIRRORING");
         awaitLevel();
@@ -200,7 +200,7 @@ class OneBrokerIT {
             String id = row.path("id").asText();
             assertThat(row.path("reason").asText())
                     .isEqualTo(row.path("topic").asText().equals("empty") ? "FULL_COPY" : "PREPARING");
-            assertThat(row.path("records").asInt()).isEqualTo(2);
+            assertThat(row.path("records").asInt()).isEqualTo(1);
             Path dir = CLUSTERS.dir().resolve("export-" + row.path("topic").asText());
             JsonNode exported = ok("salvage", "export", "west", id, "--to", dir.toString(), "-o", "json")
                     .json();

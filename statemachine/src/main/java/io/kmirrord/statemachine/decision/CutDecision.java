@@ -65,9 +65,10 @@ public sealed interface CutDecision {
      * Returns why a cut needs confirmation, null if it needs none.
      *
      * @param bytes size of what is removed
+     * @param ownRecords control records of stops among it, which do not count
      */
-    static @Nullable Failure overLimit(LocalLog log, PlannedCut cut, long bytes, CutLimits limits, Consent consent) {
-        long records = cut.restart() ? log.leo() - log.logStart() : log.leo() - cut.offset();
+    static @Nullable Failure overLimit(LocalLog log, PlannedCut cut, long bytes, long ownRecords, CutLimits limits, Consent consent) {
+        long records = log.leo() - (cut.restart() ? log.logStart() : cut.offset()) - ownRecords;
         if (consent.confirmCut() || limits.allow(records, bytes)) {
             return null;
         }

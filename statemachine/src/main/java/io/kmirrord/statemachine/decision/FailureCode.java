@@ -61,8 +61,8 @@ public enum FailureCode {
     POSITION_UNREADABLE(true, "grant the mirror's principal READ on the source's state topic"),
     CUT_OVER_LIMIT(
             false,
-            "the truncation exceeds max.cut.records or max.cut.bytes: stop the topic to keep the records,"
-                    + " or start it again with --confirm-cut to truncate them"),
+            "the truncation exceeds max.cut.records or max.cut.bytes: stop the topic to keep the records;"
+                    + " only if they are not needed, start it again with --confirm-cut"),
     CUT_TO_EMPTY(
             false,
             "stop the topic to keep its records; only if they are not needed, start it again with"

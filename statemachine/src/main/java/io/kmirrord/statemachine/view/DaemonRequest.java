@@ -87,7 +87,15 @@ public sealed interface DaemonRequest extends RecordValue {
     /**
      * Say what a start would do, and change nothing. Not a StartRequest, as earlier releases would start the topics.
      */
-    record StartPreview(StartRequest start, long expiresMs) implements TopicStart {}
+    record StartPreview(StartRequest start, long expiresMs) implements TopicStart {
+        /**
+         * Key of the outcome's details: the topics that the destination took over, and the source has not taken back. Empty if
+         * there are none; absent in the outcome of an earlier release.
+         */
+        public static final String TAKEN_OVER = "taken over by the destination";
+        /** Key of the outcome's details, present if the start needs a confirmation that the request lacks: the code. */
+        public static final String REJECTED = "would be rejected";
+    }
 
     /**
      * Request of a daemon of release 0.1 to the one beside the active controller: nobody carries it out any more. Read so that it

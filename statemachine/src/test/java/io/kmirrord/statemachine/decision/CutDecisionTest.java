@@ -77,13 +77,16 @@ final class CutDecisionTest {
     void limitsHoldForRecordsAndBytesUnlessConfirmed() {
         CutLimits limits = new CutLimits(20, 1_000);
         PlannedCut cut = new PlannedCut(60, false, 3, -1);
-        assertThat(CutDecision.overLimit(log, cut, 1_000, limits, NONE)).isNull();
-        assertThat(CutDecision.overLimit(log, cut, 1_001, limits, NONE)).isNotNull();
-        assertThat(CutDecision.overLimit(log, new PlannedCut(59, false, 3, -1), 1, limits, NONE))
+        assertThat(CutDecision.overLimit(log, cut, 1_000, 0, limits, NONE)).isNull();
+        assertThat(CutDecision.overLimit(log, cut, 1_001, 0, limits, NONE)).isNotNull();
+        assertThat(CutDecision.overLimit(log, new PlannedCut(59, false, 3, -1), 1, 1, limits, NONE))
+                .as("the mark does not count")
+                .isNull();
+        assertThat(CutDecision.overLimit(log, new PlannedCut(59, false, 3, -1), 1, 0, limits, NONE))
                 .isEqualTo(new Failure(
                         FailureCode.CUT_OVER_LIMIT,
                         "truncating to offset 59 removes 21 records, 1 bytes; limits: 20 records, 1000 bytes"));
-        assertThat(CutDecision.overLimit(log, cut, 1_001, limits, new Consent(false, true, false)))
+        assertThat(CutDecision.overLimit(log, cut, 1_001, 0, limits, new Consent(false, true, false)))
                 .isNull();
     }
 

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +23,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ends where the logs of topics end that are here already, by partition; 0 where that was not seen
  * @param tails of partitions that have such records, the longest first
+ * @param takenOver topics that were stopped here more recently than on the source, as far as the source reports
+ * @param unknown number of partitions whose local records could not be counted
  */
-record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails) {
-    static final LocalRecords NONE = new LocalRecords(Map.of(), List.of());
+record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails, Set<String> takenOver, int unknown) {
+    static final LocalRecords NONE = new LocalRecords(Map.of(), List.of(), Set.of(), 0);
     /** So that the answer fits into a record. */
     private static final int MOST_SHOWN = 100;
 
     LocalRecords {
         ends = Map.copyOf(ends);
+        takenOver = Set.copyOf(takenOver);
         tails = tails.stream()
                 .sorted(Comparator.comparingLong(Tail::written).reversed())
                 .toList();
@@ -79,6 +83,14 @@ record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails) {
         return stopped.mark() < 0 && position != null && position.isKnown() ? position.lmo() + 1 : stopped.mark() + 1;
     }
 
+    /** Returns whether the destination took a partition over at a stop, and the source has not replicated that stop since. */
+    static boolean isTakenOver(@Nullable Recorded stopped, @Nullable SourcePosition source) {
+        return stopped != null
+                && stopped.state() == StateName.STOPPED
+                && openedAt(stopped) > 0
+                && !(source instanceof SourcePosition.Known known && known.lme() >= stopped.stopEpoch());
+    }
+
     /** Returns whether the source said what it has from here; it may still mirror from here, or be unreadable. */
     static boolean isAnswer(@Nullable SourcePosition source) {
         return source instanceof SourcePosition.Known || source instanceof SourcePosition.Absent;
@@ -126,15 +138,31 @@ record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails) {
 
     /** Returns why nothing starts, null if it may. */
     @Nullable
-    Refusal refusal(long confirmed) {
-        return written() <= confirmed ? null : new Refusal(Refusal.Code.LOCAL_RECORDS, text());
+    Refusal refusal(String mirror, long confirmed) {
+        return written() <= confirmed ? null : new Refusal(Refusal.Code.LOCAL_RECORDS, text() + ". " + advice(mirror));
     }
 
+    /** A drill and a real failover leave the same state: only the operator knows which cluster the applications use. */
+    private String advice(String mirror) {
+        String confirmation = "confirm with --confirm-loss " + written();
+        return takenOver.stream().anyMatch(this::concerns)
+                ? "The destination accepted these writes after a failover or promotion. If applications use the destination,"
+                        + " do not start this mirror; run `mirrorctl plan failback " + mirror
+                        + "`. Only after a drill, "
+                        + confirmation
+                : "Only if the destination's writes are not needed, " + confirmation;
+    }
+
+    /** Returns what the start would truncate, without advice. */
     String text() {
+        String uncounted = "the records written on the destination could not be counted in "
+                + Plural.of(unknown, "partition") + ", which will fail rather than be truncated";
+        if (tails.isEmpty()) {
+            return unknown == 0 ? "no records written on the destination would be truncated" : uncounted;
+        }
         return Plural.of(tails.stream().mapToLong(Tail::records).sum(), "record") + " in "
                 + Plural.of(tails.size(), "partition")
                 + " written on the destination and missing on the source would be salvaged and then truncated by"
-                + " this start. Only if the destination's writes are not needed, confirm with --confirm-loss "
-                + written();
+                + " this start" + (unknown == 0 ? "" : "; " + uncounted);
     }
 }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,13 +108,18 @@ final class LocalSurvey {
         }
     }
 
-    /** The source is queried only for partitions with local writes: it may have mirrored them from here. */
+    /**
+     * The source is queried for partitions with local writes, which it may have mirrored from here, and for the first partition of
+     * each stopped topic, which shows the cluster that took the topic over last.
+     */
     private LocalRecords survey(Known known) {
         Map<TopicPartition, CompletableFuture<SourcePosition>> requested = new HashMap<>();
         Map<TopicPartition, Integer> led = new TreeMap<>(PartitionMaps.BY_NAME);
         ids.forEach((partition, id) -> {
             if (known.isWritten(partition)) {
                 led.put(partition, leaders.getOrDefault(partition, -1));
+            }
+            if (known.isWritten(partition) || showsTakeover(known, partition)) {
                 requested.put(partition, calls.parts().source().position(id, partition.topic()));
             }
         });
@@ -131,12 +137,18 @@ final class LocalSurvey {
         return records(known, positions, logs);
     }
 
+    private static boolean showsTakeover(Known known, TopicPartition partition) {
+        return partition.partition() == 0 && known.stops().containsKey(partition);
+    }
+
     private LocalRecords records(
             Known known,
             Map<TopicPartition, SourcePosition> positions,
             Map<TopicPartition, DestinationAccess.LogFigures> logs) {
         List<LocalRecords.Tail> tails = new ArrayList<>();
         Map<TopicPartition, Long> ends = new HashMap<>();
+        Set<String> takenOver = new HashSet<>();
+        int unknown = 0;
         for (TopicPartition partition : ids.keySet()) {
             Long end = known.ends().get(partition);
             SourcePosition position = positions.get(partition);
@@ -144,12 +156,17 @@ final class LocalSurvey {
             if (!known.isOpen(partition)) {
                 continue;
             }
+            if ((known.isWritten(partition) || showsTakeover(known, partition))
+                    && LocalRecords.isTakenOver(known.stops().get(partition), position)) {
+                takenOver.add(partition.topic());
+            }
             if (end != null && !known.isWritten(partition)) {
                 ends.put(partition, end);
             } else if (end == null || log == null || !LocalRecords.isAnswer(position)) {
                 // What cannot be seen now was shown to nobody: if there is anything to cut, the partition asks for
                 // itself.
                 ends.put(partition, 0L);
+                unknown++;
             } else {
                 ends.put(partition, end);
                 long from = LocalRecords.from(known.stops().get(partition), position);
@@ -158,6 +175,6 @@ final class LocalSurvey {
                 }
             }
         }
-        return new LocalRecords(ends, tails);
+        return new LocalRecords(ends, tails, takenOver, unknown);
     }
 }

@@ -104,7 +104,13 @@ public final class StartJob {
         } catch (NotYetException e) {
             return CHECK_AGAIN;
         } catch (RefusedException e) {
-            LOG.warn("mirror {}: start rejected: {}", calls.mirror(), e.getMessage());
+            // Whoever reads the log does not know which cluster the applications use, so it names no confirmation.
+            LOG.warn(
+                    "mirror {}: start rejected: {}",
+                    calls.mirror(),
+                    e.refusal().code() == Refusal.Code.LOCAL_RECORDS
+                            ? "it would truncate records that were written on the destination"
+                            : e.getMessage());
             Map<String, String> details = new HashMap<>(e.details());
             details.put("code", e.refusal().code().name());
             outcome = outcome(false, e.refusal().text(), details);
@@ -120,7 +126,7 @@ public final class StartJob {
 
     private RecordValue.Outcome serve(RecordKey.Request key, DaemonRequest.StartRequest request, MirrorFacts facts) {
         Start start = parse(key, request, facts);
-        DestinationAccess.Nodes nodes = start.begun() || start.isPreview() ? null : checkNodes(request);
+        DestinationAccess.Nodes nodes = start.begun() ? null : checkNodes(request);
         SourceTopics source = askSource(start);
         Set<String> names = new TreeSet<>();
         start.scope().topics(source).forEach(topic -> names.add(topic.name()));
@@ -141,9 +147,9 @@ public final class StartJob {
                 .orElseThrow(NotYetException::new);
         Map<String, Map<Integer, Long>> chosen = ChosenStarts.read(calls, plan.start(), request.fromMs());
         // Before anything is fenced: whoever did not mean to start goes on writing.
-        Refusal loss = local.refusal(request.confirmedLoss());
+        Refusal loss = local.refusal(calls.mirror(), request.confirmedLoss());
         if (start.isPreview()) {
-            return preview(plan, loss, local);
+            return preview(start, plan, loss, local);
         }
         if (loss != null) {
             throw new RefusedException(loss, local.details());
@@ -238,15 +244,25 @@ public final class StartJob {
         return unfit;
     }
 
-    private static RecordValue.Outcome preview(StartPlan plan, @Nullable Refusal loss, LocalRecords local) {
-        String topics = NameList.of(plan.start().stream().map(SourceTopic::name).toList());
-        return outcome(
-                true,
-                "would start " + (topics.isEmpty() ? "no topic yet" : topics)
-                        + (loss == null
-                                ? "; no records written on the destination would be truncated"
-                                : "; " + loss.text()),
-                local.details());
+    /** A missing confirmation is part of the result, because a dry run is how operators learn what to confirm. */
+    private RecordValue.Outcome preview(Start start, StartPlan plan, @Nullable Refusal loss, LocalRecords local) {
+        StartReport report = report(start, plan, SourceConfigs.read(calls, plan.create()));
+        Map<String, String> details = new HashMap<>(local.details());
+        details.put(DaemonRequest.StartPreview.TAKEN_OVER, NameList.of(local.takenOver()));
+        if (loss != null) {
+            details.put(DaemonRequest.StartPreview.REJECTED, loss.code().name());
+            return outcome(true, "the start would be rejected: " + loss.text(), details);
+        }
+        return outcome(true, report.preview() + "; " + local.text(), details);
+    }
+
+    /** @throws RefusedException if no topic can start */
+    private static StartReport report(Start start, StartPlan plan, SourceConfigs configs) {
+        StartReport report = new StartReport(start.request(), plan, configs.failed());
+        if (report.nothingStarts() && !report.done()) {
+            throw new RefusedException(Refusal.Code.NOT_CREATED, report.message());
+        }
+        return report;
     }
 
     private RecordValue.Outcome write(
@@ -256,10 +272,7 @@ public final class StartJob {
             LocalRecords local,
             Map<String, Map<Integer, Long>> chosen) {
         SourceConfigs configs = SourceConfigs.read(calls, plan.create());
-        StartReport report = new StartReport(start.request(), plan, configs.failed());
-        if (report.nothingStarts() && !report.done()) {
-            throw new RefusedException(Refusal.Code.NOT_CREATED, report.message());
-        }
+        StartReport report = report(start, plan, configs);
         MirrorFacts newest = newest(start);
         long now = calls.nowMs();
         String operation = start.key().requestId();

@@ -71,11 +71,19 @@ final class StartReport {
         if (!skipped.isEmpty()) {
             text.append("; ").append(skipped.size()).append(" already started");
         }
-        if (!refused.isEmpty()) {
-            text.append("; ").append(refused.size()).append(" cannot be mirrored: ");
-            text.append(refused.values().stream().limit(NameList.MOST).collect(Collectors.joining(". ")));
-        }
-        return text.toString();
+        return text + refusals();
+    }
+
+    /** Returns the message of a dry run. */
+    String preview() {
+        return "would start " + (started.isEmpty() ? "no topic yet" : NameList.of(started)) + refusals();
+    }
+
+    private String refusals() {
+        return refused.isEmpty()
+                ? ""
+                : "; " + refused.size() + " cannot be mirrored: "
+                        + refused.values().stream().limit(NameList.MOST).collect(Collectors.joining(". "));
     }
 
     Map<String, String> details() {

@@ -87,7 +87,11 @@ final class LocalRecordsTest {
                 .containsEntry("would cut a-0", "200 records, about 2000 bytes, newest 1970-01-01T00:00:01Z");
         RecordValue.Outcome shown = ask("s2", new DaemonRequest.StartPreview(start(0), site.clock.get() + 60_000));
         assertThat(shown.done()).isTrue();
-        assertThat(shown.details()).containsOnlyKeys("would cut a-0");
+        assertThat(shown.message()).isEqualTo("the start would be rejected: " + refused.message());
+        assertThat(shown.details())
+                .containsKey("would cut a-0")
+                .containsEntry(DaemonRequest.StartPreview.REJECTED, "LOCAL_RECORDS")
+                .containsEntry(DaemonRequest.StartPreview.TAKEN_OVER, "");
         site.destination.write("a", 0, 1_201);
         assertThat(ask("s3", start(200)).done())
                 .as("one more was written since")
@@ -125,6 +129,62 @@ final class LocalRecordsTest {
         assertThat(ask("s1", start(0)).done()).isTrue();
         assertThat(site.topic.ask(view -> view.desired("m", "a")).orElseThrow().seenEnds())
                 .isEqualTo(Map.of(0, 0L, 1, 0L));
+    }
+
+    private RecordValue.Outcome preview(String id, long confirmedLoss) {
+        return ask(id, new DaemonRequest.StartPreview(start(confirmedLoss), site.clock.get() + 60_000));
+    }
+
+    @Test
+    void aConfirmedPreviewStillCountsTheRecords() {
+        site.destination.write("a", 0, 30);
+        RecordValue.Outcome shown = preview("s1", 30);
+        assertThat(shown.message()).startsWith("would start a; 30 records in 1 partition");
+        assertThat(shown.details()).doesNotContainKey(DaemonRequest.StartPreview.REJECTED);
+    }
+
+    @Test
+    void aPreviewDoesNotReportUncountedRecordsAsNone() {
+        site.source.position(new SourcePosition.Unreadable("not authorized"));
+        site.destination.write("a", 1, 10);
+        assertThat(preview("s1", 0).message()).contains("could not be counted in 1 partition");
+    }
+
+    @Test
+    void aPreviewChecksTheNodes() {
+        site.states.beat(1, 3, false);
+        RecordValue.Outcome shown = preview("s1", 0);
+        assertThat(shown.done()).isFalse();
+        assertThat(shown.details()).containsEntry("code", "NODES_WITHOUT_BRIDGE");
+    }
+
+    private void stopHere() {
+        site.topic.put(
+                new RecordKey.MirrorPartitionState("m", A, 0, 4, E),
+                new RecordValue.MirrorPartitionState("a", stopped(100)));
+    }
+
+    @Test
+    void theClusterThatTookOverIsPointedToTheFailback() {
+        stopHere();
+        site.destination.write("a", 0, 101);
+        assertThat(preview("s1", 0).details())
+                .as("before the first write")
+                .containsEntry(DaemonRequest.StartPreview.TAKEN_OVER, "a");
+        site.destination.write("a", 0, 131);
+        assertThat(ask("s2", start(0)).message())
+                .contains("do not start this mirror; run `mirrorctl plan failback m`")
+                .endsWith("Only after a drill, confirm with --confirm-loss 30");
+    }
+
+    @Test
+    void aSourceThatTookTheTopicBackReversesTheDirection() {
+        stopHere();
+        site.source.position(new SourcePosition.Known(E, 120, 0));
+        site.destination.write("a", 0, 131);
+        RecordValue.Outcome shown = preview("s1", 0);
+        assertThat(shown.details()).containsEntry(DaemonRequest.StartPreview.TAKEN_OVER, "");
+        assertThat(shown.message()).endsWith("--confirm-loss 11").doesNotContain("drill");
     }
 
     private static Recorded stopped(long mark) {

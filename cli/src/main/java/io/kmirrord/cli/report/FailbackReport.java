@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.report;
+
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.statemachine.view.DaemonRequest.StartPreview;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Output of {@code plan failback} on the cluster that took the topics over: the steps to run on the former source. It has the
+ * components of {@link ChangeReport}, which the command prints on the former source. Immutable.
+ */
+public record FailbackReport(
+        String verb,
+        String mirror,
+        ChangeReport.Phase phase,
+        List<String> steps,
+        List<PartitionResult> partitions,
+        List<String> notes,
+        Map<String, String> details)
+        implements Report {
+    private static final String ON_FORMER_SOURCE = "mirrorctl --bootstrap-server FORMER_SOURCE ";
+
+    /**
+     * Returns the steps for topics that were stopped on this cluster.
+     *
+     * @param confirmed whether the coordinator checked that the source has not taken the topics back
+     */
+    public static FailbackReport of(String mirror, List<String> topics, boolean confirmed) {
+        List<String> notes = new ArrayList<>();
+        notes.add("this cluster took over " + Texts.some(topics) + " from the source of mirror " + mirror
+                + "; starting that mirror again would truncate the records written since");
+        if (!confirmed) {
+            notes.add(
+                    "the coordinator is too old to report whether the source has taken the topics back; if the applications"
+                            + " use the source, preview with `mirrorctl start " + mirror + " --dry-run` instead");
+        }
+        notes.add("to fail back, run these steps on the former source; docs/runbooks/failback.md has the details:");
+        List<String> steps = List.of(
+                "unless the reverse mirror exists, create it: " + ON_FORMER_SOURCE
+                        + "create REVERSE --source THIS_CLUSTER --topics TOPICS --check",
+                "preview the truncation: " + ON_FORMER_SOURCE + "plan failback REVERSE",
+                "replicate the difference: " + ON_FORMER_SOURCE + "start REVERSE",
+                "stop the applications on this cluster, then: " + ON_FORMER_SOURCE + "promote REVERSE",
+                "move the applications to the former source");
+        return new FailbackReport(
+                "failback",
+                mirror,
+                ChangeReport.Phase.DRY_RUN,
+                steps,
+                List.of(),
+                notes,
+                Map.of(StartPreview.TAKEN_OVER, String.join(",", topics)));
+    }
+
+    @Override
+    public String print() {
+        List<String> lines = new ArrayList<>(notes);
+        for (int step = 0; step < steps.size(); step++) {
+            lines.add("  " + (step + 1) + ". " + steps.get(step));
+        }
+        return String.join(System.lineSeparator(), lines);
+    }
+}
