@@ -182,9 +182,15 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
      */
     private boolean beginsElsewhere(LocalLog log, long sourceStart) {
         if (!log.isEmpty() || copied()) {
-            return sourceStart > log.leo();
+            return sourceStart > log.leo() || (sourceStart < log.leo() && isAboveItsAnchor(log));
         }
         return sourceStart != log.leo() || log.logStart() > 0 || log.lastEpoch() >= 0;
+    }
+
+    /** Returns whether a log is still empty, and the source has reused offsets below its start. */
+    private boolean isAboveItsAnchor(LocalLog log) {
+        long anchored = state.core().memory().anchor().offset();
+        return log.isEmpty() && log.lastEpoch() < 0 && anchored >= 0 && anchored < log.leo();
     }
 
     private boolean copied() {
@@ -283,7 +289,10 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
     }
 
     private Step cut(Memory before, PlannedCut cut, long savedTo, String reason) {
-        Memory memory = before.withTouch(Touch.CUT).withPlannedCut(cut);
+        Anchor anchor = cut.restart()
+                ? before.anchor().restartedAt(state.core().chosenStart(), cut.offset(), at.base().sourceLeaderEpoch())
+                : before.anchor();
+        Memory memory = before.withTouch(Touch.CUT).withPlannedCut(cut).withAnchor(anchor);
         Core core = state.core().withMemory(memory).next();
         Led next = owner.in(core, new Cutting(at.base(), cut));
         EffectId id = core.effectId();

@@ -39,7 +39,9 @@ public record Core(
 
     /** The next generation, which knows how the one before ended. */
     Core reborn(Position lastStop) {
-        Memory fresh = Memory.beginning(lastStop.isKnown() ? lastStop : null).withChosenStart(memory.chosenStart());
+        Memory fresh = Memory.beginning(lastStop.isKnown() ? lastStop : null)
+                .withChosenStart(memory.chosenStart())
+                .withAnchor(memory.anchor());
         boolean leftOpen = lastStop.stopEpoch() < 0 && memory.touch() != Touch.UNTOUCHED;
         return new Core(
                 partition,
@@ -63,6 +65,11 @@ public record Core(
     /** Returns whether the mirror is not to go on behind records that are gone at the source, and has not done so yet. */
     boolean forbidsGap(long leo, long sourceLogStart) {
         return settings.onGap() == Settings.OnGap.FAIL && !memory.gaps().holds(leo, sourceLogStart);
+    }
+
+    /** Returns the first offset that the operator wants to have, 0 for the whole partition. */
+    long chosenStart() {
+        return desired.chosenStarts().getOrDefault(partition.partition(), 0L);
     }
 
     boolean mustPause() {

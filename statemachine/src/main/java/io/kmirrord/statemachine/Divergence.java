@@ -6,5 +6,7 @@ public enum Divergence {
     /** The source reported another history below our end: an unclean election. */
     EPOCHS,
     /** The source ends below our end, or has lost all that we hold (hazards.md#source-data-loss). */
-    SHORTER
+    SHORTER,
+    /** The log is still empty, and the source has lost records below its start (hazards.md#empty-log-above-zero). */
+    BELOW_START
 }

@@ -231,7 +231,11 @@ public sealed interface Event {
         }
     }
 
-    record SourceDiverged(EffectId id, Divergence divergence, String detail) implements Result {
+    /** @param offset at which the source's history changed, for {@link Divergence#BELOW_START}; else -1 */
+    record SourceDiverged(EffectId id, Divergence divergence, String detail, long offset) implements Result {
+        public SourceDiverged(EffectId id, Divergence divergence, String detail) {
+            this(id, divergence, detail, -1);
+        }
         @Override
         public <R> R accept(EventHandler<R> handler) {
             return handler.sourceDiverged(this);

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param chosenStart where an operator let the source's own copy of this log begin; 0 if that copy is whole. Up to here the
  *     source's log start says nothing of removed records
  * @param firstOffset where this copy was to begin when it last began anew; 0 if it never did. Its first batch may begin earlier
+ * @param anchor of the last restart of the log, in this generation or an earlier one
  */
 public record Memory(
         Touch touch,
@@ -42,7 +43,8 @@ public record Memory(
         long heldSinceMs,
         long heldStart,
         long chosenStart,
-        long firstOffset) {
+        long firstOffset,
+        Anchor anchor) {
 
     /** Instead of a time: keys were deleted at the source that may live on in this copy, which has to begin anew. */
     static final long BEGINS_ANEW = -1;
@@ -52,7 +54,8 @@ public record Memory(
 
     /** Memory of a generation that begins. */
     public static Memory beginning(@Nullable Position lastStop) {
-        return new Memory(Touch.UNTOUCHED, null, lastStop, null, 0, 0, -1, Gaps.NONE, -1, Cuts.NONE, 0, 0, 0, 0);
+        return new Memory(
+                Touch.UNTOUCHED, null, lastStop, null, 0, 0, -1, Gaps.NONE, -1, Cuts.NONE, 0, 0, 0, 0, Anchor.NONE);
     }
 
     boolean claimsCopy() {
@@ -66,6 +69,7 @@ public record Memory(
             copy.failures = failures;
             copy.failedRevision = failedRevision;
             copy.cuts = cuts;
+            copy.anchor = anchor;
         });
     }
 
@@ -139,6 +143,10 @@ public record Memory(
         return with(copy -> copy.chosenStart = offset);
     }
 
+    Memory withAnchor(Anchor now) {
+        return with(copy -> copy.anchor = now);
+    }
+
     private Memory with(Consumer<Copy> change) {
         Copy copy = new Copy();
         change.accept(copy);
@@ -156,7 +164,8 @@ public record Memory(
                 copy.heldSinceMs,
                 copy.heldStart,
                 copy.chosenStart,
-                copy.firstOffset);
+                copy.firstOffset,
+                copy.anchor);
     }
 
     /** The components that change within a generation, as they are before a change. */
@@ -174,5 +183,6 @@ public record Memory(
         private long heldStart = Memory.this.heldStart;
         private long chosenStart = Memory.this.chosenStart;
         private long firstOffset = Memory.this.firstOffset;
+        private Anchor anchor = Memory.this.anchor;
     }
 }

@@ -66,6 +66,11 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
     public Step sourceDiverged(Event.SourceDiverged event) {
         Core core = state.core();
         String reason = event.divergence() + ": " + event.detail();
+        if (event.divergence() == Divergence.BELOW_START) {
+            // No record is truncated, so this needs no consent.
+            Memory lowered = core.memory().withAnchor(core.memory().anchor().loweredTo(event.offset()));
+            return Entry.preparingAgain(core.withMemory(lowered), now, reason);
+        }
         if (core.settings().supportUncleanElection()) {
             return Entry.uleRecovery(core, now, reason);
         }

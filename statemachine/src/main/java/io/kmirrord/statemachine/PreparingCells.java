@@ -52,8 +52,7 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
     /** Returns where a full copy begins: at the source's log start, or later where the operator chose that. */
     private long firstWanted(Event.PositionRead event) {
         Core core = state.core();
-        long chosen =
-                core.desired().chosenStarts().getOrDefault(core.partition().partition(), 0L);
+        long chosen = core.memory().anchor().wanted(core.chosenStart());
         return Math.max(event.sourceLogStart(), Math.min(chosen, event.sourceLogEnd()));
     }
 

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.fake;
 
 import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
@@ -97,8 +98,22 @@ public final class Samples {
 
     /** Mirrors, after cuts. */
     public static StateRecord cut(String mirror, String topic, int partition, long generation, Cuts cuts) {
-        var memory =
-                new Memory(Touch.MIRRORED, "source-cluster", null, null, 0, 0, EPOCH, Gaps.NONE, -1, cuts, 0, 0, 0, 0);
+        var memory = new Memory(
+                Touch.MIRRORED,
+                "source-cluster",
+                null,
+                null,
+                0,
+                0,
+                EPOCH,
+                Gaps.NONE,
+                -1,
+                cuts,
+                0,
+                0,
+                0,
+                0,
+                Anchor.NONE);
         return record(mirror, topic, partition, recorded(StateName.MIRRORING, generation, 30, memory, null, 0, -1));
     }
 

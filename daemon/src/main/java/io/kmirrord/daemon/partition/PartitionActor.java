@@ -9,6 +9,7 @@ import io.kmirrord.daemon.replication.MirrorCopies;
 import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.PartitionFailures;
+import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Core;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
@@ -202,10 +203,18 @@ final class PartitionActor {
             String cluster = state instanceof PartitionState.Led led
                     ? led.core().memory().sourceClusterId()
                     : null;
+            Anchor anchor = state instanceof PartitionState.Led led
+                    ? led.core().memory().anchor()
+                    : Anchor.NONE;
             reportedMs = 0;
             copy = all.start(
                     new CopyRunner.Target(
-                            partition.ref(id), partition.bridgeId(), partition.topic(), id.leaderEpoch(), cluster),
+                            partition.ref(id),
+                            partition.bridgeId(),
+                            partition.topic(),
+                            id.leaderEpoch(),
+                            cluster,
+                            anchor),
                     this::tombstonesMayBeGone,
                     report -> reported(start, report));
             return Optional.empty();
@@ -243,7 +252,8 @@ final class PartitionActor {
                     effects.confirmTopic(partition),
                     (nothing, problem) -> handle(
                             problem == null
-                                    ? new Event.SourceDiverged(id, diverged.divergence(), diverged.detail())
+                                    ? new Event.SourceDiverged(
+                                            id, diverged.divergence(), diverged.detail(), diverged.offset())
                                     : new Event.EffectFailed(id, failure(problem))));
         } else if (report instanceof CopyReport.Gap gap) {
             handle(new Event.GapFound(id, gap.end(), gap.sourceLogStart()));

@@ -44,12 +44,13 @@ final class BeginRules {
     private static CopyStep begun(Head head, CopyEvent.Begun begun) {
         LogEnd log =
                 new LogEnd(begun.token(), begun.logStart(), begun.logEnd(), begun.highWatermark(), begun.lastEpoch());
-        if (log.lastEpoch() < 0) {
+        int epoch = log.lastEpoch() < 0 ? begun.anchorEpoch() : log.lastEpoch();
+        if (epoch < 0) {
             return mirror(head, log);
         }
         return CopyStep.stay(
                 new Beginning(head, Stage.TAIL, log),
-                new CopyEffect.CheckTail(head.attempt(), head.source().epoch(), log.lastEpoch()));
+                new CopyEffect.CheckTail(head.attempt(), head.source().epoch(), epoch));
     }
 
     private static CopyStep mirror(Head head, LogEnd log) {
@@ -60,10 +61,23 @@ final class BeginRules {
     /** Epoch and end must both fit: the end alone may belong to a lower epoch (hazards.md#diverged-log-end). */
     private CopyStep tailChecked(Beginning state, CopyEvent.TailChecked tail) {
         LogEnd log = state.log();
+        if (log.lastEpoch() < 0) {
+            return anchorChecked(state.head(), log, tail);
+        }
         if (tail.epoch() == log.lastEpoch() && tail.endOffset() >= log.end()) {
             return tail.tail() == Tail.DIFFERENT ? recreated(state.head(), log) : mirror(state.head(), log);
         }
         return diverged(recovery, state.head(), log, tail.epoch(), tail.endOffset());
+    }
+
+    /** The source may have written nothing in the anchor's epoch, so only the end offset counts. */
+    private CopyStep anchorChecked(Head head, LogEnd log, CopyEvent.TailChecked tail) {
+        if (tail.endOffset() < 0 || tail.endOffset() >= log.end()) {
+            return mirror(head, log);
+        }
+        String what = "the source lost its records from offset " + tail.endOffset() + ", below the start offset "
+                + log.end() + " of the empty destination log; replication restarts at the lower offset";
+        return recovery.end(head, new CopyReport.Diverged(Divergence.BELOW_START, what, tail.endOffset()), what);
     }
 
     private CopyStep recreated(Head head, LogEnd log) {

@@ -18,8 +18,13 @@ public sealed interface CopyEvent {
         long attempt();
     }
 
-    /** BEGIN was answered; values as in {@link io.kmirrord.bridge.wire.Response.Begun}. */
-    record Begun(long attempt, long token, long logStart, long logEnd, long highWatermark, int lastEpoch)
+    /**
+     * BEGIN was answered; values as in {@link io.kmirrord.bridge.wire.Response.Begun}.
+     *
+     * @param anchorEpoch see {@link io.kmirrord.statemachine.Anchor#epochAt}
+     */
+    record Begun(
+            long attempt, long token, long logStart, long logEnd, long highWatermark, int lastEpoch, int anchorEpoch)
             implements Outcome {}
 
     /** The bridge refused. */

@@ -24,7 +24,12 @@ public sealed interface CopyReport {
     record EpochSeen(int sourceLeaderEpoch) implements CopyReport {}
 
     /** The source does not contain the copy any more. */
-    record Diverged(Divergence divergence, String detail) implements CopyReport {}
+    record Diverged(Divergence divergence, String detail, long offset) implements CopyReport {
+        /** Creates the report of any divergence but {@link Divergence#BELOW_START}, which alone has an offset. */
+        Diverged(Divergence divergence, String detail) {
+            this(divergence, detail, -1);
+        }
+    }
 
     /** The source's cleaner removed records from an offset on before they were copied, among them maybe tombstones. */
     record TombstonesMissed(long offset) implements CopyReport {}

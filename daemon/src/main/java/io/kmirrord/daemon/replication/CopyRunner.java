@@ -6,6 +6,7 @@ import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.replication.CopyState.Copying;
 import io.kmirrord.daemon.source.SourceLeader;
 import io.kmirrord.protocol.FetchedPartition;
+import io.kmirrord.statemachine.Anchor;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -50,7 +51,8 @@ public final class CopyRunner {
             TopicIdPartition partition,
             String topic,
             int leaderEpoch,
-            @Nullable String sourceClusterId) {}
+            @Nullable String sourceClusterId,
+            Anchor anchor) {}
 
     CopyRunner(
             Target target,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.statemachine.Anchor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.replication.LogEnd;
@@ -24,7 +25,7 @@ final class LogStartWatchTest {
         LogEnd log = new LogEnd(1, 0, 2100, 2100, 3);
         Progress progress = new Progress(log, List.of(), 0, true, sourceEnd, sourceStart, false, 0);
         Memory memory =
-                new Memory(Touch.MIRRORED, "source", null, null, 0, 0, 3, Gaps.NONE, -1, Cuts.NONE, HELD, 1000, 0, 0);
+                new Memory(Touch.MIRRORED, "source", null, null, 0, 0, 3, Gaps.NONE, -1, Cuts.NONE, HELD, 1000, 0, 0, Anchor.NONE);
         return watch.check(progress, memory, () -> 0, DAY, nowMs);
     }
 

@@ -15,6 +15,7 @@ import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.RecordBatches;
+import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.process.Poll;
@@ -129,7 +130,8 @@ abstract class CopyFixture {
     }
 
     void led(TopicIdPartition partition, int epoch) {
-        CopyRunner.Target target = new CopyRunner.Target(new MirrorRef("m", 1), partition, "orders", epoch, "source");
+        CopyRunner.Target target =
+                new CopyRunner.Target(new MirrorRef("m", 1), partition, "orders", epoch, "source", Anchor.NONE);
         reports.put(partition, new CopyOnWriteArrayList<>());
         queue.post(() -> runners.put(
                 partition,

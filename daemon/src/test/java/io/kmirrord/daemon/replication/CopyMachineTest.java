@@ -68,7 +68,7 @@ final class CopyMachineTest {
     }
 
     private void begun(long start, long end, long highWatermark, int lastEpoch) {
-        play(new CopyEvent.Begun(attempt(), 77, start, end, highWatermark, lastEpoch));
+        play(new CopyEvent.Begun(attempt(), 77, start, end, highWatermark, lastEpoch, -1));
     }
 
     /** Led at epoch 15, log [0, 100) up to epoch 4, replicated. */
@@ -387,5 +387,27 @@ final class CopyMachineTest {
         play(new CopyEvent.TimerFired(attempt() - 1));
         play(new CopyEvent.Fetched(attempt() + 1, new BatchRange(1, 1, 2, 5, 5, 5, 1), 10, 0));
         assertThat(state).isEqualTo(before);
+    }
+
+    private void anchorEndsAt(int epoch, long endOffset) {
+        reportSource(SOURCE);
+        play(new CopyEvent.Begun(attempt(), 77, 200, 200, 200, -1, 3));
+        assertThat(effects).containsExactly(new CopyEffect.CheckTail(attempt(), 5, 3));
+        play(new CopyEvent.TailChecked(attempt(), epoch, endOffset, Tail.ABSENT));
+    }
+
+    @Test
+    void anEmptyLogDetectsThatTheSourceReusedOffsetsBelowIt() {
+        anchorEndsAt(2, 100);
+        assertThat(reported()).isInstanceOfSatisfying(CopyReport.Diverged.class, diverged -> {
+            assertThat(diverged.divergence()).isEqualTo(Divergence.BELOW_START);
+            assertThat(diverged.offset()).isEqualTo(100);
+        });
+    }
+
+    @Test
+    void anEmptyLogContinuesAfterACleanElection() {
+        anchorEndsAt(2, 200);
+        assertThat(effects).containsExactly(new CopyEffect.Fetch(attempt(), SOURCE, 200, -1));
     }
 }

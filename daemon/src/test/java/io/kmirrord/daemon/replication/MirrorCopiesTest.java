@@ -9,6 +9,7 @@ import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.daemon.fake.FakeBatch;
 import io.kmirrord.protocol.WireException;
+import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.Arrays;
@@ -207,7 +208,7 @@ final class MirrorCopiesTest extends CopyFixture {
     void aSourceThatAnswersAsAnotherClusterFailsAndTouchesNothing() {
         fill(P0, 0, 10, 3);
         view(ID, 3);
-        CopyRunner.Target target = new CopyRunner.Target(new MirrorRef("m", 1), P0, "orders", 13, "old");
+        CopyRunner.Target target = new CopyRunner.Target(new MirrorRef("m", 1), P0, "orders", 13, "old", Anchor.NONE);
         reports.put(P0, new CopyOnWriteArrayList<>());
         queue.post(() -> copies.start(
                 target,

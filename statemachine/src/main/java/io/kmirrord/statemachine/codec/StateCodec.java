@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -259,6 +260,7 @@ public final class StateCodec {
             memory.putIfAbsent("heldStart", LongNode.valueOf(0));
             memory.putIfAbsent("chosenStart", LongNode.valueOf(0));
             memory.putIfAbsent("firstOffset", LongNode.valueOf(0));
+            memory.putIfAbsent("anchor", mapper.valueToTree(Anchor.NONE));
         }
         if (value.path("state").path("failure") instanceof ObjectNode failure
                 && "CONTROLLER_UNSERVED".equals(failure.path("code").textValue())) {

@@ -3,6 +3,7 @@ package io.kmirrord.statemachine.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
@@ -66,7 +67,8 @@ final class StateCodecTest {
                 3_000,
                 50,
                 55,
-                58);
+                58,
+                new Anchor(70, 58, 6));
         Recorded failed = new Recorded(
                 new EffectId(3, 12, 7),
                 StateName.FAILED,
