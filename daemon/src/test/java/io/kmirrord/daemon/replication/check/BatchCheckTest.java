@@ -187,6 +187,12 @@ final class BatchCheckTest {
     }
 
     @Test
+    void thePaddedMarkIsGoodToo() {
+        byte[] record = {32, 0, 0, 0, 8, 0, 0, 0, 7, 12, 0, 0, 0, 0, 0, 0, 0};
+        assertThat(control(raw(CONTROL, 1, ByteBuffer.wrap(record)))).isEmpty();
+    }
+
+    @Test
     void otherControlBatchesAreFound() throws IOException {
         byte[] good = bytes(MemoryRecords.withEndTransactionMarker(
                 9, (short) 1, new EndTransactionMarker(ControlRecordType.ABORT, 4)));

@@ -42,9 +42,12 @@ final class ControlBatch {
                 value.flip());
     }
 
-    /** Returns the mark: value version 0 and nothing else, no producer (KIP-1279; a producer id >= 0 is refused). */
+    /**
+     * Returns the mark, which has no producer (KIP-1279; a producer id >= 0 is refused). Its value is version 0, padded to the
+     * length of a transaction marker's, because old clients decode every control record as one.
+     */
     static ByteBuffer mark(long timestampMs) {
-        ByteBuffer value = ByteBuffer.allocate(2).putShort(VALUE_VERSION);
+        ByteBuffer value = ByteBuffer.allocate(6).putShort(VALUE_VERSION).putInt(0);
         return batch(timestampMs, -1, (short) -1, ATTRIBUTE_CONTROL, TYPE_MIRROR_PID_RESET, value.flip());
     }
 

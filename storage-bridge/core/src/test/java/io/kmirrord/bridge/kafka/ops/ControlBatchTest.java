@@ -18,10 +18,10 @@ final class ControlBatchTest {
      * (hazards.md#stop-mark-format).
      */
     private static final String MARK = "0000000000000000" // base offset
-            + "0000003e" // length
+            + "00000042" // length
             + "ffffffff" // partition leader epoch
             + "02" // magic
-            + "7cc37be1" // crc of what follows
+            + "b40c501a" // crc of what follows
             + "0020" // attributes: control
             + "00000000" // last offset delta
             + "0000000000000001" // base timestamp
@@ -30,17 +30,18 @@ final class ControlBatchTest {
             + "ffff" // producer epoch
             + "ffffffff" // base sequence
             + "00000001" // count
-            + "18" // record: 12 bytes
+            + "20" // record: 16 bytes
             + "000000" // attributes, timestamp delta, offset delta
             + "08" // key: 4 bytes
             + "0000" // key version 0
             + "0007" // type MIRROR_PID_RESET
-            + "04" // value: 2 bytes
-            + "0000" // value version 0, nothing else
+            + "0c" // value: 6 bytes
+            + "0000" // value version 0
+            + "00000000" // in place of a coordinator epoch
             + "00"; // no headers
 
     @Test
-    void theMarkIsTheKipsByteForByte() {
+    void theMarkHasTheKipsKeyAndTheValueOfATransactionMarker() {
         ByteBuffer mark = ControlBatch.mark(1);
         byte[] bytes = new byte[mark.remaining()];
         mark.get(bytes);
@@ -57,7 +58,7 @@ final class ControlBatchTest {
         assertThat(batch.maxTimestamp()).isEqualTo(17);
         Record record = batch.iterator().next();
         assertThat(record.key()).isEqualTo(ByteBuffer.wrap(new byte[] {0, 0, 0, 7}));
-        assertThat(record.value()).isEqualTo(ByteBuffer.wrap(new byte[] {0, 0}));
+        assertThat(record.value()).isEqualTo(ByteBuffer.wrap(new byte[6]));
         assertThat(ControlRecordType.parseTypeId(record.key())).isEqualTo((short) 7);
     }
 
