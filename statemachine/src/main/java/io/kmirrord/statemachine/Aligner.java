@@ -245,8 +245,17 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         }
         LocalLog log = measuring.log();
         PlannedCut planned = measuring.cut();
+        if (event.reopensTransaction() && !planned.restart() && log.cleanedBeyond(log.logStart())) {
+            return decide(
+                    log, CutDecision.reopening(log, planned.offset(), at.base().sourceLogStart(), consent()));
+        }
         Failure over = CutDecision.overLimit(
-                log, planned, event.bytes(), event.ownRecords(), state.core().settings().limits(), consent());
+                log,
+                planned,
+                event.bytes(),
+                event.ownRecords(),
+                state.core().settings().limits(),
+                consent());
         if (over != null) {
             return Entry.failed(state, over, now);
         }
@@ -290,7 +299,11 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
 
     private Step cut(Memory before, PlannedCut cut, long savedTo, String reason) {
         Anchor anchor = cut.restart()
-                ? before.anchor().restartedAt(state.core().chosenStart(), cut.offset(), at.base().sourceLeaderEpoch())
+                ? before.anchor()
+                        .restartedAt(
+                                state.core().chosenStart(),
+                                cut.offset(),
+                                at.base().sourceLeaderEpoch())
                 : before.anchor();
         Memory memory = before.withTouch(Touch.CUT).withPlannedCut(cut).withAnchor(anchor);
         Core core = state.core().withMemory(memory).next();

@@ -110,12 +110,15 @@ public sealed interface Event {
      * @param bytes that it removes
      * @param nextEpoch epoch of the first source batch at or above the cut; without one, the source leader epoch
      * @param ownRecords control records of stops among what it removes
+     * @param reopensTransaction it removes the marker of a transaction that may have started below it
      */
-    record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords) implements Result {
+    record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, boolean reopensTransaction)
+            implements Result {
         /** Creates the result for a cut that removes no control record. */
         public CutMeasured(EffectId id, long bytes, int nextEpoch) {
-            this(id, bytes, nextEpoch, 0);
+            this(id, bytes, nextEpoch, 0, false);
         }
+
         @Override
         public <R> R accept(EventHandler<R> handler) {
             return handler.cutMeasured(this);
@@ -231,11 +234,16 @@ public sealed interface Event {
         }
     }
 
-    /** @param offset at which the source's history changed, for {@link Divergence#BELOW_START}; else -1 */
+    /**
+     * The source's log is no longer a continuation of the local one.
+     *
+     * @param offset at which the source's history changed, for {@link Divergence#BELOW_START}; else -1
+     */
     record SourceDiverged(EffectId id, Divergence divergence, String detail, long offset) implements Result {
         public SourceDiverged(EffectId id, Divergence divergence, String detail) {
             this(id, divergence, detail, -1);
         }
+
         @Override
         public <R> R accept(EventHandler<R> handler) {
             return handler.sourceDiverged(this);

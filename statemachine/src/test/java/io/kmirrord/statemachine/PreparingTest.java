@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.LocalLog;
 import io.kmirrord.statemachine.decision.PlannedCut;
+import io.kmirrord.statemachine.decision.ReplicaLog;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -364,5 +365,25 @@ final class PreparingTest {
                 .described(log(80, new EpochStart(2, 0), new EpochStart(5, 20), new EpochStart(E, 60)));
         walk.result(id -> new Event.EpochAnswered(id, Math.max(lme, 5), 90));
         assertThat(walk.last().effects()).containsExactly(new Effect.CompareTail(walk.id(), kept));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 6, true", "true, -1, false", "false, 6, false"})
+    void aCutThatReopensATransactionInACompactedRangeNeedsAFullCopy(boolean reopens, long cleaned, boolean fullCopy) {
+        List<EpochStart> epochs = List.of(new EpochStart(0, 0), new EpochStart(2, 3));
+        Walk walk = new Walk()
+                .lead(3, START)
+                .position(new SourcePosition.Known(2, 6, 0), E)
+                .fenced()
+                .described(new LocalLog(0, 8, 8, epochs, true, true, List.of(new ReplicaLog(1, cleaned))))
+                .result(id -> new Event.EpochAnswered(id, 2, 6))
+                .tail(Tail.EQUAL)
+                .result(id -> new Event.CutMeasured(id, 200, E, 0, reopens));
+        if (fullCopy) {
+            assertThat(failure(walk)).isEqualTo(FailureCode.CUT_TO_EMPTY);
+        } else {
+            assertThat(walk.last().effects())
+                    .containsExactly(new Effect.Salvage(walk.id(), 6, 200, SalvageReason.PREPARING));
+        }
     }
 }

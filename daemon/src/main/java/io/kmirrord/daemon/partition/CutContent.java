@@ -14,6 +14,7 @@ final class CutContent {
     private long markers;
 
     private int markerBlock = -1;
+    private boolean reopensTransaction;
 
     void add(List<BatchHeader> batches) {
         batches.forEach(this::add);
@@ -28,6 +29,8 @@ final class CutContent {
             markerBlock = block;
         }
         if (batch.isControl()) {
+            // No transaction is open at a mark, so later markers end transactions that started after it.
+            reopensTransaction |= batch.producerId() >= 0 && ownRecords == 0;
             markers += batch.recordCount();
             if (batch.producerId() < 0) {
                 // A stop starts a new block of epochs, so it wrote every marker of that block before its mark.
@@ -49,5 +52,10 @@ final class CutContent {
     /** Returns the number of control records that stops wrote: marks, and the abort markers before them. */
     long ownRecords() {
         return ownRecords;
+    }
+
+    /** Returns whether it has the marker of a transaction that may have started below the truncation offset. */
+    boolean reopensTransaction() {
+        return reopensTransaction;
     }
 }

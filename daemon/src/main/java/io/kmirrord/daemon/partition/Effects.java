@@ -89,7 +89,12 @@ final class Effects {
             return salvage.measure(partition, it.fromOffset())
                     .thenCombine(
                             source.nextEpoch(partition, it.fromOffset()),
-                            (content, epoch) -> new Event.CutMeasured(it.id(), content.bytes(), epoch, content.ownRecords()));
+                            (content, epoch) -> new Event.CutMeasured(
+                                    it.id(),
+                                    content.bytes(),
+                                    epoch,
+                                    content.ownRecords(),
+                                    content.reopensTransaction()));
         }
         if (effect instanceof Effect.Salvage it) {
             return source.clusterId(partition)

@@ -12,7 +12,8 @@ final class CutContentTest {
     private static final int STOP = EpochBlocks.BLOCK;
 
     private static BatchHeader batch(int epoch, int attributes, long producer, int records) {
-        return new BatchHeader(0, 100, 0, epoch, 0, (short) attributes, records - 1, 0, 0, producer, (short) 0, 0, records);
+        return new BatchHeader(
+                0, 100, 0, epoch, 0, (short) attributes, records - 1, 0, 0, producer, (short) 0, 0, records);
     }
 
     private static BatchHeader data(int epoch, int records) {
@@ -44,6 +45,15 @@ final class CutContentTest {
 
     @Test
     void aClientsMarkerRightBeforeAStopIsCounted() {
-        assertThat(of(data(3, 5), marker(3), marker(STOP), mark(STOP)).records()).isEqualTo(6);
+        assertThat(of(data(3, 5), marker(3), marker(STOP), mark(STOP)).records())
+                .isEqualTo(6);
+    }
+
+    @Test
+    void onlyAMarkerBeforeTheFirstMarkCanReopenATransaction() {
+        assertThat(of(marker(STOP), mark(STOP)).reopensTransaction()).isTrue();
+        assertThat(of(data(3, 5), marker(3)).reopensTransaction()).isTrue();
+        assertThat(of(mark(STOP), data(STOP, 5), marker(STOP)).reopensTransaction())
+                .isFalse();
     }
 }

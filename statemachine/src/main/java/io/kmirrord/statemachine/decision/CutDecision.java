@@ -42,8 +42,26 @@ public sealed interface CutDecision {
         if (!empties) {
             return new Cut(new PlannedCut(agreed, false, log.lastEpoch(), -1));
         }
-        String what = "truncating to offset " + agreed + " empties the log [" + log.logStart() + ".." + log.leo() + ")"
-                + (fullCopy ? " because the log cleaner has passed that offset and keys below it may be lost" : "");
+        String why = fullCopy ? " because the log cleaner has passed that offset and keys below it may be lost" : "";
+        return emptying(log, agreed, sourceLogStart, consent, why);
+    }
+
+    /**
+     * Decides on a cut that reopens a transaction in a log that was compacted. The cleaner acted on the outcome that is removed, and
+     * the source may have the other one (hazards.md#cut-after-compaction).
+     */
+    static CutDecision reopening(LocalLog log, long agreed, long sourceLogStart, Consent consent) {
+        return emptying(
+                log,
+                agreed,
+                sourceLogStart,
+                consent,
+                " because it removes a transaction marker that the log cleaner may have acted on");
+    }
+
+    private static CutDecision emptying(LocalLog log, long agreed, long sourceLogStart, Consent consent, String why) {
+        String what =
+                "truncating to offset " + agreed + " empties the log [" + log.logStart() + ".." + log.leo() + ")" + why;
         if (consent.recovery() && !log.controlOnly()) {
             return new Refused(new Failure(SOURCE_LOST_DATA, what));
         }
@@ -67,7 +85,8 @@ public sealed interface CutDecision {
      * @param bytes size of what is removed
      * @param ownRecords control records of stops among it, which do not count
      */
-    static @Nullable Failure overLimit(LocalLog log, PlannedCut cut, long bytes, long ownRecords, CutLimits limits, Consent consent) {
+    static @Nullable Failure overLimit(
+            LocalLog log, PlannedCut cut, long bytes, long ownRecords, CutLimits limits, Consent consent) {
         long records = log.leo() - (cut.restart() ? log.logStart() : cut.offset()) - ownRecords;
         if (consent.confirmCut() || limits.allow(records, bytes)) {
             return null;

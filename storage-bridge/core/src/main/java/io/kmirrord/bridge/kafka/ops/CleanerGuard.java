@@ -4,10 +4,12 @@ package io.kmirrord.bridge.kafka.ops;
 import io.kmirrord.bridge.kafka.BrokerNode;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.storage.internals.log.LogCleaner;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * the cut would remove (hazards.md#cut-after-compaction). Thread-safe.
  */
 final class CleanerGuard {
+    private static final int SCAN_BYTES = 1 << 20;
     private final BrokerNode node;
 
     CleanerGuard(BrokerNode node) {
@@ -61,6 +64,32 @@ final class CleanerGuard {
                         "truncation of " + name + " at " + offset + ": compaction has reached offset " + passed
                                 + " and removed older records in favor of ones that would be truncated; replicate the partition"
                                 + " in full (RESTART_AT the source's log start)");
+            }
+        }
+
+        /** Rejects a cut that removes a marker on which the cleaner may have acted. Reads the log, so no lock of the broker may be held. */
+        void checkTransactions(Replica replica, long offset) throws BridgeException {
+            UnifiedLog log = replica.log();
+            Long passed = checkpoints.get(name);
+            // checkAllows rejects a cut below the checkpoint.
+            if (cleaner == null || passed == null || passed <= log.logStartOffset() || passed > offset) {
+                return;
+            }
+            long marker;
+            try {
+                marker = ReopenedTransactions.firstMarker(
+                        from -> replica.line().read(log, from, SCAN_BYTES), offset, log.logEndOffset());
+            } catch (IOException e) {
+                throw Failures.toRefusal("Truncate", e);
+            }
+            if (marker >= 0) {
+                throw new BridgeException(
+                        ErrorCode.CUT_NOT_ALLOWED,
+                        passed,
+                        "truncation of " + name + " at " + offset + " removes the transaction marker at offset "
+                                + marker
+                                + ", on which compaction may have acted; replicate the partition in full (RESTART_AT the"
+                                + " source's log start)");
             }
         }
 

@@ -17,8 +17,8 @@ final class ControlBatch {
     private static final short KEY_VERSION = 0;
     private static final short VALUE_VERSION = 0;
     private static final int ATTRIBUTE_TRANSACTIONAL = 0x10;
-    private static final int ATTRIBUTE_CONTROL = 0x20;
-    private static final int ATTRIBUTES_OFFSET = 21;
+    static final int ATTRIBUTE_CONTROL = 0x20;
+    static final int ATTRIBUTES_OFFSET = 21;
     private static final int CRC_OFFSET = 17;
 
     private static final int LEADER_EPOCH_OFFSET = 12;

@@ -41,6 +41,7 @@ final class CutOps {
         Response.Cut cut;
         synchronized (replica.slot()) {
             try (CleanerGuard.Pause pause = cleaner.pause(replica)) {
+                pause.checkTransactions(replica, request.offset());
                 Lock lock = replica.writeLock();
                 lock.lock();
                 try {
