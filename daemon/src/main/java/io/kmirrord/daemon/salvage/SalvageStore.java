@@ -142,8 +142,12 @@ public final class SalvageStore {
 
     /** Returns whole salvages of this node, as they lie here now; those that are not are logged and left out. */
     public List<SalvageManifest> list() throws IOException {
+        return list(dir);
+    }
+
+    private List<SalvageManifest> list(Path folder) throws IOException {
         List<SalvageManifest> found = new ArrayList<>();
-        for (Path path : files()) {
+        for (Path path : files(folder)) {
             if (path.toString().endsWith(MANIFEST)) {
                 SalvageManifest manifest = read(path);
                 if (manifest != null) {
@@ -154,12 +158,41 @@ public final class SalvageStore {
         return found;
     }
 
-    private List<Path> files() throws IOException {
-        if (!Files.isDirectory(dir)) {
+    /**
+     * Deletes the salvages that a new one repeats, as after a truncation that was rejected and retried. The newest stays, because the
+     * partition's state names it.
+     */
+    public void removeRepeated(SalvageManifest newest) {
+        try {
+            for (SalvageManifest other :
+                    list(Objects.requireNonNull(Path.of(newest.value().path()).getParent()))) {
+                if (!other.key().equals(newest.key()) && sameRecords(other.value(), newest.value())) {
+                    delete(other);
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn(
+                    "failed to remove an earlier copy of {}; remove it with mirrorctl salvage prune",
+                    newest.value().path(),
+                    e);
+        }
+    }
+
+    private static boolean sameRecords(RecordValue.Salvage one, RecordValue.Salvage two) {
+        return one.topicId().equals(two.topicId())
+                && one.generation() == two.generation()
+                && one.fromOffset() == two.fromOffset()
+                && one.endOffset() == two.endOffset()
+                && one.bytes() == two.bytes()
+                && one.crc32c() == two.crc32c();
+    }
+
+    private static List<Path> files(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
             return List.of();
         }
         // Of a folder that another thread removes from meanwhile, Files.walk may throw this.
-        try (Stream<Path> walk = Files.walk(dir, 3)) {
+        try (Stream<Path> walk = Files.walk(folder, 3)) {
             return walk.filter(Files::isRegularFile).sorted().toList();
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
@@ -219,7 +252,7 @@ public final class SalvageStore {
 
     /** Removes what crashes left, of all partitions. */
     public void removeLeftovers() throws IOException {
-        for (Path path : files()) {
+        for (Path path : files(dir)) {
             leftovers.removeIfLeft(path);
         }
     }

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
-import io.kmirrord.statemachine.Anchor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.replication.LogEnd;
 import io.kmirrord.daemon.replication.Progress;
+import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.FollowedStart;
+import io.kmirrord.statemachine.decision.PlannedCut;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +25,8 @@ final class LogStartWatchTest {
     private FollowedStart check(long sourceEnd, long sourceStart, long nowMs) {
         LogEnd log = new LogEnd(1, 0, 2100, 2100, 3);
         Progress progress = new Progress(log, List.of(), 0, true, sourceEnd, sourceStart, false, 0);
-        Memory memory =
-                new Memory(Touch.MIRRORED, "source", null, null, 0, 0, 3, Gaps.NONE, -1, Cuts.NONE, HELD, 1000, 0, 0, Anchor.NONE);
+        Memory memory = new Memory(
+                Touch.MIRRORED, "source", null, null, 0, 0, 3, Gaps.NONE, -1, Cuts.NONE, HELD, 1000, 0, 0, Anchor.NONE);
         return watch.check(progress, memory, () -> 0, DAY, nowMs);
     }
 
@@ -47,5 +48,20 @@ final class LogStartWatchTest {
     @Test
     void aCopyIsLevelWhereTheSourceBeginsNoLater() {
         assertThat(check(2100, 0, HELD + 1)).isEqualTo(FollowedStart.LEVEL);
+    }
+
+    /** The first batch, offsets 0 to 99, was appended to a log that was to start at 60; then the daemon died. */
+    private static FollowedStart afterACrash(long firstOffset) {
+        Progress progress = new Progress(new LogEnd(1, 0, 100, 100, 3), List.of(), 0, true, 100, 60, false, 0);
+        Memory memory = Memory.beginning(null)
+                .withPlannedCut(new PlannedCut(firstOffset, true, -1, 0))
+                .withPlannedCut(null);
+        return new LogStartWatch().check(progress, memory, () -> 0, DAY, HELD);
+    }
+
+    @Test
+    void theRecordedFirstOffsetTellsAFirstBatchFromADeletion() {
+        assertThat(afterACrash(60).mayStartAt()).isEqualTo(60);
+        held(afterACrash(0));
     }
 }

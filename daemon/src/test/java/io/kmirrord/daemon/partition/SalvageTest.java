@@ -146,4 +146,22 @@ final class SalvageTest {
                 .satisfies(thrown -> isSalvageFailure(thrown, "from offset 66"));
         assertThat(files()).isEmpty();
     }
+
+    @Test
+    void aRetryReplacesTheSalvageThatItRepeats() throws IOException {
+        save(60);
+        Effect.Salvage retry = new Effect.Salvage(new EffectId(17, 13, 20), 60, BYTES, SalvageReason.ULE_RECOVERY);
+        salvage.save(PARTITION, retry, "cluster-a").join();
+        assertThat(store.list()).extracting(kept -> kept.key().salvageId()).containsExactly("orders-0/17-13-20");
+        assertThat(files()).hasSize(2);
+    }
+
+    @Test
+    void aSalvageOfOtherRecordsOrOfAnotherGenerationStays() throws IOException {
+        save(60);
+        save(65);
+        Effect.Salvage later = new Effect.Salvage(new EffectId(18, 13, 20), 60, BYTES, SalvageReason.PREPARING);
+        salvage.save(PARTITION, later, "cluster-a").join();
+        assertThat(store.list()).hasSize(3);
+    }
 }
