@@ -25,6 +25,7 @@ final class Usage {
             "import",
             "down",
             "--yes",
+            "--confirm-consumers",
             "--confirm-cut",
             "--confirm-loss",
             "--overwrite-local",

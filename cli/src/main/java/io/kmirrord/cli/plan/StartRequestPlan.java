@@ -36,7 +36,8 @@ public record StartRequestPlan(
         long confirmedLoss,
         long fromMs,
         long expiresMs,
-        boolean replaceEmpty) {
+        boolean replaceEmpty,
+        boolean confirmConsumers) {
     /** Failures whose remedy is --overwrite-local. */
     private static final Set<FailureCode> EMPTIED_BY_CONSENT = EnumSet.of(
             FailureCode.CUT_TO_EMPTY,
@@ -101,7 +102,8 @@ public record StartRequestPlan(
                             confirmedLoss,
                             fromMs,
                             expiresMs,
-                            replaceEmpty)));
+                            replaceEmpty,
+                            confirmConsumers)));
             if (replaceEmpty) {
                 steps.add("replace destination topics of the same names that were never written to");
             }

@@ -78,6 +78,12 @@ final class StartCommand extends MirrorVerb {
     private long confirmedLoss;
 
     @Option(
+            names = "--confirm-consumers",
+            description =
+                    "Allow a truncation although groups with active members consume the partitions on the destination. Those consumers can skip or reread records.")
+    private boolean confirmConsumers;
+
+    @Option(
             names = "--from",
             paramLabel = "TIME",
             description =
@@ -120,7 +126,8 @@ final class StartCommand extends MirrorVerb {
                     confirmedLoss,
                     fromMs(stamp.nowMs()),
                     daemonsNowMs(destination) + Math.max(lives, 60_000),
-                    replaceEmpty);
+                    replaceEmpty,
+                    confirmConsumers);
             var decision = destination.readToEnd(view -> start.decide(view, stamp));
             if (preview) {
                 return planFailback(destination, carried, decision, start);

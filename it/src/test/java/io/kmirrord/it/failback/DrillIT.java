@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.LogBytes;
+import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -136,6 +138,27 @@ final class DrillIT {
                 .contains("records cut: 7 (");
         forth.requireSaved("counted", 1, 153, 7);
         forth.awaitEqual("counted", 1);
+    }
+
+    @Test
+    void aConsumerThatPassedTheMarkBlocksTheStartUntilItIsStopped() {
+        TopicPartition partition = mirrored("consumed");
+        try (Places places = new Places(forth.destination().cluster());
+                KafkaConsumer<byte[], byte[]> consumer = places.consumer("reader", "auto.offset.reset", "earliest")) {
+            forth.stop("consumed", 1);
+            consumer.subscribe(List.of("consumed"));
+            assertThat(Poll.until(SOON, () -> {
+                        consumer.poll(Duration.ofMillis(100));
+                        return !consumer.assignment().isEmpty() && consumer.position(partition) == 101;
+                    }))
+                    .isTrue();
+            assertThat(run(forth, ExitCode.REFUSED, "start", partition))
+                    .contains("groups with active members: reader", "--confirm-consumers");
+            assertThat(run(forth, ExitCode.OK, "start", partition, "--dry-run", "--confirm-consumers"))
+                    .contains("would start consumed");
+            consumer.commitSync();
+        }
+        assertThat(run(forth, ExitCode.OK, "start", partition)).contains("groups past the truncation offset: reader");
     }
 
     private static TopicPartition compacted(String topic) {

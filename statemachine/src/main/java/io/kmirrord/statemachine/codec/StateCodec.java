@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -277,6 +278,7 @@ public final class StateCodec {
         } else if (value.has("confirmCut")) {
             value.putIfAbsent("confirmedLoss", IntNode.valueOf(0));
             value.putIfAbsent("replaceEmpty", mapper.getNodeFactory().booleanNode(false));
+            value.putIfAbsent("confirmConsumers", BooleanNode.FALSE);
             value.putIfAbsent("fromMs", LongNode.valueOf(DaemonRequest.StartRequest.EARLIEST));
         }
         if (value.has("claimedBy")) {

@@ -43,6 +43,7 @@ public sealed interface DaemonRequest extends RecordValue {
      * @param confirmedLoss how many records that were written here may be cut, in all topics together
      * @param fromMs first record of new topics: {@link #EARLIEST}, {@link #LATEST}, or the oldest since this wall clock
      * @param replaceEmpty whether another destination topic of the same name is deleted if it was never written to
+     * @param confirmConsumers whether partitions may be cut although groups with members consume them
      */
     record StartRequest(
             List<String> includes,
@@ -53,7 +54,8 @@ public sealed interface DaemonRequest extends RecordValue {
             long confirmedLoss,
             long fromMs,
             long expiresMs,
-            boolean replaceEmpty)
+            boolean replaceEmpty,
+            boolean confirmConsumers)
             implements TopicStart {
         /** All that the source has. */
         public static final long EARLIEST = -2;
@@ -65,7 +67,7 @@ public sealed interface DaemonRequest extends RecordValue {
             excludes = List.copyOf(excludes);
         }
 
-        /** A request that replaces no topic. */
+        /** Creates a request that replaces no topic and does not confirm active consumers. */
         public StartRequest(
                 List<String> includes,
                 List<String> excludes,
@@ -75,7 +77,17 @@ public sealed interface DaemonRequest extends RecordValue {
                 long confirmedLoss,
                 long fromMs,
                 long expiresMs) {
-            this(includes, excludes, generation, overwriteLocal, confirmCut, confirmedLoss, fromMs, expiresMs, false);
+            this(
+                    includes,
+                    excludes,
+                    generation,
+                    overwriteLocal,
+                    confirmCut,
+                    confirmedLoss,
+                    fromMs,
+                    expiresMs,
+                    false,
+                    false);
         }
 
         @Override

@@ -57,6 +57,8 @@ public record Refusal(Code code, String text) {
         COPIED_WHOLE,
         /** Clients wrote here, and nobody agreed that it is cut. */
         LOCAL_RECORDS,
+        /** Groups with members consume partitions that would be cut. */
+        ACTIVE_CONSUMERS,
         NOT_CREATED,
         /** It had a state, and is gone at the destination. */
         DELETED_AT_DESTINATION,

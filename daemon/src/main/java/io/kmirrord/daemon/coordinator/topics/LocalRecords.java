@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
@@ -25,15 +24,22 @@ import org.jspecify.annotations.Nullable;
  * @param tails of partitions that have such records, the longest first
  * @param takenOver topics that were stopped here more recently than on the source, as far as the source reports
  * @param unknown number of partitions whose local records could not be counted
+ * @param cuts offsets to which partitions would be truncated, also those that lose only the mark of their stop
  */
-record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails, Set<String> takenOver, int unknown) {
-    static final LocalRecords NONE = new LocalRecords(Map.of(), List.of(), Set.of(), 0);
+record LocalRecords(
+        Map<TopicPartition, Long> ends,
+        List<Tail> tails,
+        Set<String> takenOver,
+        int unknown,
+        Map<TopicPartition, Long> cuts) {
+    static final LocalRecords NONE = new LocalRecords(Map.of(), List.of(), Set.of(), 0, Map.of());
     /** So that the answer fits into a record. */
     private static final int MOST_SHOWN = 100;
 
     LocalRecords {
         ends = Map.copyOf(ends);
         takenOver = Set.copyOf(takenOver);
+        cuts = Map.copyOf(cuts);
         tails = tails.stream()
                 .sorted(Comparator.comparingLong(Tail::written).reversed())
                 .toList();
@@ -134,23 +140,6 @@ record LocalRecords(Map<TopicPartition, Long> ends, List<Tail> tails, Set<String
                     "would cut more", Plural.of(tails.size() - MOST_SHOWN, "partition") + ", with fewer records each");
         }
         return details;
-    }
-
-    /** Returns why nothing starts, null if it may. */
-    @Nullable
-    Refusal refusal(String mirror, long confirmed) {
-        return written() <= confirmed ? null : new Refusal(Refusal.Code.LOCAL_RECORDS, text() + ". " + advice(mirror));
-    }
-
-    /** A drill and a real failover leave the same state: only the operator knows which cluster the applications use. */
-    private String advice(String mirror) {
-        String confirmation = "confirm with --confirm-loss " + written();
-        return takenOver.stream().anyMatch(this::concerns)
-                ? "The destination accepted these writes after a failover or promotion. If applications use the destination,"
-                        + " do not start this mirror; run `mirrorctl plan failback " + mirror
-                        + "`. Only after a drill, "
-                        + confirmation
-                : "Only if the destination's writes are not needed, " + confirmation;
     }
 
     /** Returns what the start would truncate, without advice. */

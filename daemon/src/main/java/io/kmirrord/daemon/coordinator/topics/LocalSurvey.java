@@ -9,6 +9,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
@@ -175,6 +176,19 @@ final class LocalSurvey {
                 }
             }
         }
-        return new LocalRecords(ends, tails, takenOver, unknown);
+        return new LocalRecords(ends, tails, takenOver, unknown, cuts(known, tails, takenOver));
+    }
+
+    /** A topic that was taken over here is truncated to where mirroring stopped, which is below its mark. */
+    private static Map<TopicPartition, Long> cuts(Known known, List<LocalRecords.Tail> tails, Set<String> takenOver) {
+        Map<TopicPartition, Long> cuts = new HashMap<>();
+        tails.forEach(tail -> cuts.put(tail.partition(), tail.from()));
+        known.stops().forEach((partition, stop) -> {
+            Position position = stop.position();
+            if (takenOver.contains(partition.topic()) && position != null && position.isKnown()) {
+                cuts.put(partition, position.lmo());
+            }
+        });
+        return cuts;
     }
 }

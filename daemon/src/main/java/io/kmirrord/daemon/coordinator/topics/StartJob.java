@@ -49,6 +49,9 @@ public final class StartJob {
     /** Time that a start needs for its last checks and writes. */
     private static final Duration TO_BEGIN = Duration.ofSeconds(30);
 
+    private static final Set<Refusal.Code> UNCONFIRMED =
+            Set.of(Refusal.Code.LOCAL_RECORDS, Refusal.Code.ACTIVE_CONSUMERS);
+
     private final MirrorCalls calls;
     private final Claims claims;
     private final Runnable discovery;
@@ -108,8 +111,8 @@ public final class StartJob {
             LOG.warn(
                     "mirror {}: start rejected: {}",
                     calls.mirror(),
-                    e.refusal().code() == Refusal.Code.LOCAL_RECORDS
-                            ? "it would truncate records that were written on the destination"
+                    UNCONFIRMED.contains(e.refusal().code())
+                            ? "it would truncate partitions that clients use on the destination"
                             : e.getMessage());
             Map<String, String> details = new HashMap<>(e.details());
             details.put("code", e.refusal().code().name());
@@ -147,18 +150,19 @@ public final class StartJob {
                 .orElseThrow(NotYetException::new);
         Map<String, Map<Integer, Long>> chosen = ChosenStarts.read(calls, plan.start(), request.fromMs());
         // Before anything is fenced: whoever did not mean to start goes on writing.
-        Refusal loss = local.refusal(calls.mirror(), request.confirmedLoss());
+        StartConsent consent = StartConsent.read(calls, local);
+        Refusal loss = consent.refusal(calls.mirror(), request);
         if (start.isPreview()) {
-            return preview(start, plan, loss, local);
+            return preview(start, plan, loss, consent);
         }
         if (loss != null) {
-            throw new RefusedException(loss, local.details());
+            throw new RefusedException(loss, consent.details());
         }
         if (nodes != null) {
             // The last check, as it is the only one that leaves something behind.
             new ProducerIdJob(calls, nodes, request.expiresMs()).run(source.clusterId());
         }
-        return write(start, source, plan, local, chosen);
+        return write(start, source, plan, consent, chosen);
     }
 
     private Start parse(RecordKey.Request key, DaemonRequest.StartRequest request, MirrorFacts facts) {
@@ -245,9 +249,10 @@ public final class StartJob {
     }
 
     /** A missing confirmation is part of the result, because a dry run is how operators learn what to confirm. */
-    private RecordValue.Outcome preview(Start start, StartPlan plan, @Nullable Refusal loss, LocalRecords local) {
+    private RecordValue.Outcome preview(Start start, StartPlan plan, @Nullable Refusal loss, StartConsent consent) {
+        LocalRecords local = consent.local();
         StartReport report = report(start, plan, SourceConfigs.read(calls, plan.create()));
-        Map<String, String> details = new HashMap<>(local.details());
+        Map<String, String> details = new HashMap<>(consent.details());
         details.put(DaemonRequest.StartPreview.TAKEN_OVER, NameList.of(local.takenOver()));
         if (loss != null) {
             details.put(DaemonRequest.StartPreview.REJECTED, loss.code().name());
@@ -269,7 +274,7 @@ public final class StartJob {
             Start start,
             SourceTopics source,
             StartPlan plan,
-            LocalRecords local,
+            StartConsent consent,
             Map<String, Map<Integer, Long>> chosen) {
         SourceConfigs configs = SourceConfigs.read(calls, plan.create());
         StartReport report = report(start, plan, configs);
@@ -285,7 +290,8 @@ public final class StartJob {
                 Map<Integer, Long> starts = created.contains(topic.name())
                         ? chosen.getOrDefault(topic.name(), Map.of())
                         : keptStarts(start.facts().own().get(topic.name()));
-                records.add(TopicWrites.desired(calls.mirror(), topic, operation, start.request(), local, starts, now));
+                records.add(TopicWrites.desired(
+                        calls.mirror(), topic, operation, start.request(), consent.local(), starts, now));
             }
         }
         Map<String, CreateTopic> retries = new HashMap<>();
@@ -306,7 +312,9 @@ public final class StartJob {
         if (!result.lost().isEmpty()) {
             discovery.run();
         }
-        return outcome(report.done(), report.message(), report.details());
+        Map<String, String> details = new HashMap<>(report.details());
+        details.putAll(consent.groupDetails());
+        return outcome(report.done(), report.message(), details);
     }
 
     /** Reads the mirror once more: a failover may have withdrawn the request since, or another command changed the mirror. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.daemon.sync.groups.CommittedOffset;
+import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,10 @@ final class LocalRecordsTest {
     }
 
     private DaemonRequest.StartRequest start(long confirmedLoss) {
+        return start(confirmedLoss, false);
+    }
+
+    private DaemonRequest.StartRequest start(long confirmedLoss, boolean confirmConsumers) {
         return new DaemonRequest.StartRequest(
                 List.of("a"),
                 List.of(),
@@ -68,7 +75,9 @@ final class LocalRecordsTest {
                 false,
                 confirmedLoss,
                 DaemonRequest.StartRequest.EARLIEST,
-                site.clock.get() + 60_000);
+                site.clock.get() + 60_000,
+                false,
+                confirmConsumers);
     }
 
     private boolean isStarted() {
@@ -185,6 +194,40 @@ final class LocalRecordsTest {
         RecordValue.Outcome shown = preview("s1", 0);
         assertThat(shown.details()).containsEntry(DaemonRequest.StartPreview.TAKEN_OVER, "");
         assertThat(shown.message()).endsWith("--confirm-loss 11").doesNotContain("drill");
+    }
+
+    private void group(String name, long offset, GroupList.Kind kind) {
+        site.groups.commit(name, new TopicPartition("a", 0), new CommittedOffset(offset, -1, ""));
+        site.groups.kind(name, kind);
+    }
+
+    @Test
+    void anActiveGroupNeedsConsentEvenIfOnlyTheMarkIsTruncated() {
+        stopHere();
+        site.destination.write("a", 0, 101);
+        group("running", 100, GroupList.Kind.ACTIVE);
+        RecordValue.Outcome refused = ask("s1", start(0));
+        assertThat(refused.details())
+                .containsEntry("code", "ACTIVE_CONSUMERS")
+                .containsEntry("groups with active members", "running");
+        assertThat(refused.message()).endsWith("Only after a drill, stop those consumers or pass --confirm-consumers");
+        assertThat(preview("s2", 0).details()).containsEntry(DaemonRequest.StartPreview.REJECTED, "ACTIVE_CONSUMERS");
+        assertThat(isStarted()).isFalse();
+        assertThat(ask("s3", start(0, true)).done()).isTrue();
+    }
+
+    @Test
+    void groupsWithoutMembersAndGroupsThatCannotBeCheckedAreOnlyNamed() {
+        stopHere();
+        site.destination.write("a", 0, 101);
+        group("past", 101, GroupList.Kind.EMPTY);
+        group("level", 100, GroupList.Kind.EMPTY);
+        site.groups.problem("broker 2 did not list its groups");
+        RecordValue.Outcome started = ask("s1", start(0));
+        assertThat(started.done()).isTrue();
+        assertThat(started.details())
+                .containsEntry("groups past the truncation offset", "past")
+                .containsEntry("groups not checked", "broker 2 did not list its groups");
     }
 
     private static Recorded stopped(long mark) {

@@ -60,7 +60,8 @@ final class TopicReplacementTest {
                         0,
                         DaemonRequest.StartRequest.EARLIEST,
                         site.clock.get() + 600_000,
-                        replaceEmpty));
+                        replaceEmpty,
+                        false));
         RecordKey key = new RecordKey.RequestOutcome("m", id);
         assertThat(Poll.until(
                         Duration.ofSeconds(60),

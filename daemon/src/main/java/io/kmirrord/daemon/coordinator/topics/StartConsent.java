@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.NameList;
+import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.groups.TruncatedReaders;
+import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Effects of a start's truncations on the destination's clients, and the confirmations that they require. Immutable. */
+record StartConsent(LocalRecords local, TruncatedReaders groups) {
+
+    /** Finds the affected groups; blocks. Groups that cannot be checked are reported, and do not prevent a start. */
+    static StartConsent read(MirrorCalls calls, LocalRecords local) {
+        try {
+            return new StartConsent(
+                    local,
+                    TruncatedReaders.find(
+                            List.of(calls.parts().groups(), calls.parts().shares()), local.cuts()));
+        } catch (NoAnswerException e) {
+            return new StartConsent(local, new TruncatedReaders(List.of(), List.of(String.valueOf(e.getMessage()))));
+        }
+    }
+
+    /** Returns the details of an outcome that name the affected groups. */
+    Map<String, String> groupDetails() {
+        Set<String> active = groups.activeGroups();
+        Set<String> idle = groups.readers().stream()
+                .map(TruncatedReaders.Reader::group)
+                .filter(group -> !active.contains(group))
+                .collect(Collectors.toSet());
+        Map<String, String> details = new HashMap<>();
+        details.put("groups with active members", NameList.of(active));
+        details.put("groups past the truncation offset", NameList.of(idle));
+        details.put("groups not checked", NameList.of(groups.unknown()));
+        details.values().removeIf(String::isEmpty);
+        return details;
+    }
+
+    /** Returns the details of a preview or rejection: the records by partition, and the groups. */
+    Map<String, String> details() {
+        Map<String, String> details = groupDetails();
+        details.putAll(local.details());
+        return details;
+    }
+
+    /** Returns the rejection that names every confirmation that the request lacks; null if it lacks none. */
+    @Nullable
+    Refusal refusal(String mirror, StartRequest request) {
+        boolean records = local.written() > request.confirmedLoss();
+        boolean consumers = !groups.activeGroups().isEmpty() && !request.confirmConsumers();
+        if (!records && !consumers) {
+            return null;
+        }
+        List<String> causes = new ArrayList<>();
+        List<String> steps = new ArrayList<>();
+        if (records) {
+            causes.add(local.text());
+            steps.add("confirm with --confirm-loss " + local.written());
+        }
+        if (consumers) {
+            causes.add(
+                    "active consumers of the truncated partitions could skip or reread records when the offsets are reused"
+                            + " (groups: " + NameList.of(groups.activeGroups()) + ")");
+            steps.add("stop those consumers or pass --confirm-consumers");
+        }
+        return new Refusal(
+                records ? Refusal.Code.LOCAL_RECORDS : Refusal.Code.ACTIVE_CONSUMERS,
+                String.join("; ", causes) + ". " + condition(mirror) + String.join(", and ", steps));
+    }
+
+    /** A drill and a real failover leave the same state: only the operator knows which cluster the applications use. */
+    private String condition(String mirror) {
+        return local.takenOver().isEmpty()
+                ? "Only if the destination's writes are not needed, "
+                : "The destination took over at a failover or promotion. If applications use the destination, do not start"
+                        + " this mirror; run `mirrorctl plan failback " + mirror + "`. Only after a drill, ";
+    }
+}
