@@ -3,6 +3,7 @@ package io.kmirrord.cli.report;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.statemachine.assessment.Assessment;
@@ -37,6 +38,22 @@ import org.jspecify.annotations.Nullable;
  * @param notSyncedCounts all of that by reason
  * @param assessment of {@code evidence}
  */
+@JsonPropertyOrder({
+    "mirror",
+    "revision",
+    "config",
+    "includes",
+    "excludes",
+    "sourceClusterId",
+    "lagMs",
+    "sourceAwaySince",
+    "topics",
+    "notSynced",
+    "notSyncedCounts",
+    "problems",
+    "health",
+    "findings"
+})
 public record MirrorReport(
         String mirror,
         int revision,

@@ -44,6 +44,8 @@ final class FailoverCommandTest {
                 .singleElement()
                 .extracting(RecordValue.Outcome::details)
                 .isEqualTo(Map.of(
+                        "loss",
+                        "unknown",
                         "transactions aborted",
                         "3",
                         "stopped.orders",
