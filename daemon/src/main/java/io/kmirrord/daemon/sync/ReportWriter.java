@@ -41,14 +41,24 @@ public record ReportWriter(MirrorState state, String subject) {
         write(() -> records(before, skipped));
     }
 
+    /** Writes down a failure that kept a round from examining any item; what the last round skipped stays. */
+    public void failed(Map<RecordKey.SyncReport, RecordValue.SyncReport> before, Skipped failure) {
+        write(() -> failure(before, failure));
+    }
+
     /** Writes down that a round came to nothing; what the last one skipped stays. */
     public void failed(String why) {
         Skipped all = new Skipped(subject, "all of them", "ROUND_FAILED", "not compared with the source: " + why);
-        write(() -> SyncReports.failure(
-                await(() -> state.topic().read(view -> SyncReports.of(view, state.mirror(), subject))),
+        write(() ->
+                failure(await(() -> state.topic().read(view -> SyncReports.of(view, state.mirror(), subject))), all));
+    }
+
+    private List<StateRecord> failure(Map<RecordKey.SyncReport, RecordValue.SyncReport> before, Skipped failure) {
+        return SyncReports.failure(
+                before,
                 new RecordKey.SyncReport(state.mirror(), subject, state.nodeId()),
-                DaemonsPrincipal.named(all, state.writer()),
-                state.nowMs()));
+                DaemonsPrincipal.named(failure, state.writer()),
+                state.nowMs());
     }
 
     /** Ends records that nobody needs any more. */

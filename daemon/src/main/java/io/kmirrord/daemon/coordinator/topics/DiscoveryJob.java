@@ -20,6 +20,7 @@ import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.Skipped;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
@@ -90,11 +91,13 @@ public final class DiscoveryJob {
         MirrorFacts facts = calls.facts()
                 .orElseThrow(() -> new NoAnswerException("mirror '" + calls.mirror() + "' does not exist"));
         Found found = Found.NOTHING;
+        boolean failed = false;
         if (!noneDesired(facts)) {
             try {
                 found = follow(facts);
             } catch (RefusedException e) {
                 notes.whole(e.refusal());
+                failed = true;
             }
         }
         claims.retries().problems().forEach((topic, why) -> {
@@ -104,8 +107,15 @@ public final class DiscoveryJob {
         });
         incomplete = notes.passing() ? incomplete + 1 : 0;
         List<Skipped> skipped = notes.end();
-        reports.skipped(facts.reports(), skipped);
-        if (skipped.stream().noneMatch(one -> one.kind().equals("mirror"))) {
+        Optional<Skipped> whole =
+                skipped.stream().filter(one -> one.kind().equals("mirror")).findFirst();
+        if (failed && whole.isPresent()) {
+            // Topics that were missing are still missing, and a failover after the loss of the source must name them.
+            reports.failed(facts.reports(), whole.get());
+        } else {
+            reports.skipped(facts.reports(), skipped);
+        }
+        if (whole.isEmpty()) {
             success.started(startedNanos);
         }
         return new Found(found.started(), found.grown(), found.stopped(), skipped);

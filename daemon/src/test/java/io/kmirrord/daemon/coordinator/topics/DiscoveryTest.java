@@ -89,7 +89,7 @@ final class DiscoveryTest {
         site.destination.delete("a");
         awaitReported("DELETED_AT_DESTINATION", "EXISTS_AT_DESTINATION");
         site.source.fail(new IllegalStateException("connection refused"));
-        awaitReported("SOURCE_UNREACHABLE");
+        awaitReported("SOURCE_UNREACHABLE", "DELETED_AT_DESTINATION", "EXISTS_AT_DESTINATION");
         assertThat(reported().get(0).text()).contains("connection refused");
         site.source.fail(null);
         site.destination.topic("a", A, 2);
