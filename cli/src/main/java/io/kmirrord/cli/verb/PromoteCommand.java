@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,9 @@ final class PromoteCommand extends MirrorVerb {
 
     @Mixin
     private Confirmation agreement = new Confirmation();
+
+    /** Of both comparisons, for the report. */
+    private final Set<String> notes = new LinkedHashSet<>();
 
     @Override
     int run() {
@@ -122,6 +126,7 @@ final class PromoteCommand extends MirrorVerb {
         String generation = outcome.details().getOrDefault(PromotionCheck.GENERATION, "");
         if (outcome.done() && generation.matches("[0-9]{1,18}")) {
             note(VERB + " " + mirror + ": " + outcome.message());
+            notes.addAll(notes(outcome));
             return Long.parseLong(generation);
         }
         CliException failure = "LAG".equals(outcome.details().get("code"))
@@ -151,22 +156,17 @@ final class PromoteCommand extends MirrorVerb {
             outcome = notCompared(e.detail());
         }
         if (outcome.done()) {
-            return report.with(
-                    outcome.details()
-                            .getOrDefault(PromotionCheck.NOTES, "")
-                            .lines()
-                            .toList(),
-                    Map.of());
+            notes.addAll(notes(outcome));
+            return report.with(List.copyOf(notes), Map.of());
         }
+        notes.add(
+                "what to do: stop the clients that still use the source. If no client has written to the destination yet, run `mirrorctl start "
+                        + mirror + "` with the same topics and promote again");
         List<String> left = outcome.details()
                 .getOrDefault(PromotionCheck.LEFT_BEHIND, outcome.message())
                 .lines()
                 .toList();
-        return report.with(
-                List.of(
-                        "what to do: stop the clients that still use the source. If no client has written to the destination yet, run `mirrorctl start "
-                                + mirror + "` with the same topics and promote again"),
-                Map.of(ChangeReport.LEFT_BEHIND, String.join("; ", left)));
+        return report.with(List.copyOf(notes), Map.of(ChangeReport.LEFT_BEHIND, String.join("; ", left)));
     }
 
     private RecordValue.Outcome compareAfterStop(Destination destination, PromotePlan plan, Stamp stopped) {
@@ -186,6 +186,10 @@ final class PromoteCommand extends MirrorVerb {
                                 "the topics are stopped; run promote again to compare them with the source"),
                         key,
                         expiresMs);
+    }
+
+    private static List<String> notes(RecordValue.Outcome outcome) {
+        return outcome.details().getOrDefault(PromotionCheck.NOTES, "").lines().toList();
     }
 
     private static RecordValue.Outcome notCompared(String why) {

@@ -32,7 +32,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class PromoteCommandTest {
     private static final Outcome LEVEL = outcome(
-            true, "3 partitions have caught up", Map.of(PromotionCheck.GENERATION, Long.toString(Samples.GENERATION)));
+            true,
+            "3 partitions have caught up",
+            Map.of(
+                    PromotionCheck.GENERATION,
+                    Long.toString(Samples.GENERATION),
+                    PromotionCheck.NOTES,
+                    "group app lacks its changelog"));
 
     private final FakeCluster cluster = west();
 
@@ -64,7 +70,11 @@ final class PromoteCommandTest {
         answer(LEVEL, outcome(true, "", Map.of(PromotionCheck.NOTES, "group g has active members")));
         Run run = cluster.run("promote", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
-        assertThat(run.out()).contains("promote west: all 3 partitions are done", "group g has active members");
+        assertThat(run.out())
+                .contains(
+                        "promote west: all 3 partitions are done",
+                        "group g has active members",
+                        "group app lacks its changelog");
         assertThat(run.err()).contains("3 partitions have caught up");
         assertThat(values(cluster, PromotionCheck.class))
                 .containsExactly(

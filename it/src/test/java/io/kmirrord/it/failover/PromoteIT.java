@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -167,6 +168,28 @@ class PromoteIT {
         }
     }
 
+    @Test
+    void aMirrorTopicThatWasDeletedAndCreatedByAClientIsReplacedAfterAStop() throws Exception {
+        MirrorFixture fixture = mirror("deleted");
+        try (Admin admin = site.cluster().admin()) {
+            admin.deleteTopics(List.of("deleted")).all().get();
+        }
+        Records.create(site.cluster(), "deleted", 1, 1);
+        assertThat(run(8, "promote deleted").err()).contains("another topic now has its name", "--replace-empty");
+        run(0, "stop deleted --no-wait");
+        run(0, "start deleted --topics deleted --replace-empty --timeout 120s");
+        fixture.awaitMirrored(List.of("deleted"));
+    }
+
+    @Test
+    void historyThatTheOperatorSkippedIsNotLeftBehind() {
+        Records.create(source, "latest", 1, 1);
+        Records.write(source, "latest", 1, 200);
+        MirrorFixture.between(CLUSTERS, "latest", source, site, Map.of());
+        run(0, "start latest --topics latest --from latest --timeout 120s");
+        run(0, "promote latest --quiet-period 1s --timeout 30s");
+    }
+
     /** The replacement relies on this behaviour of Kafka. */
     @Test
     void aTopicWithAMessageLimitOfZeroRejectsEveryWrite() {
@@ -236,6 +259,10 @@ class PromoteIT {
             there.commit("new-group", late, 450);
             assertThat(run(7, "promote new").out())
                     .contains("new-late-0 is 5 offsets behind", "group new-group has offset 450");
+            run(0, "start new --timeout 120s");
+            run(0, "promote new --quiet-period 1s");
+            assertThat(lmo(fixture, late.topic())).isEqualTo(505);
+            assertThat(here.offset("new-group", late)).isEqualTo(450);
         }
     }
 }

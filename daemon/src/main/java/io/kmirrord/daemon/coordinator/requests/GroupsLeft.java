@@ -32,6 +32,9 @@ final class GroupsLeft {
 
     private static final String UNREADABLE = "UNREADABLE";
 
+    /** Only reported, because the operator chose the mirror's topics. */
+    private static final String STREAMS_TOPICS_MISSING = "STREAMS_TOPICS_MISSING";
+
     private final Map<TopicPartition, Long> ends;
     private final Obstacle.Kind behind;
     private final Map<String, String> reasons = new HashMap<>();
@@ -51,7 +54,7 @@ final class GroupsLeft {
         return List.copyOf(obstacles);
     }
 
-    /** Returns the groups that keep their own offsets on the destination. They do not prevent a promotion. */
+    /** Returns what does not prevent a promotion, such as groups that keep their own offsets on the destination. */
     List<String> notes() {
         return List.copyOf(notes);
     }
@@ -68,6 +71,8 @@ final class GroupsLeft {
             } else if (one.kind().equals("group") && one.reason().equals(UNREADABLE)) {
                 // The source no longer lists a group that our principal may not describe, so only the sync knows it.
                 obstacles.add(Obstacle.passing(text));
+            } else if (one.reason().equals(STREAMS_TOPICS_MISSING)) {
+                notes.add(text);
             } else if (one.kind().equals("group")) {
                 reasons.put(one.name(), one.text());
             }

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.statemachine.view.Skipped;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class GroupsLeftTest {
+    @Test
+    void skippedItemsOfTheFinalSyncAreLeftBehindUnlessTheyAreNotes() {
+        GroupsLeft groups = new GroupsLeft(Map.of(), Obstacle.Kind.PASSING);
+        groups.synced(List.of(
+                new Skipped("groups", ".*", "SOURCE_UNAUTHORIZED", "can be hidden"),
+                new Skipped("coordinator", "the source", "UNREADABLE", "has no leader"),
+                new Skipped("group config", "g", "INVALID_VALUE", "was rejected"),
+                new Skipped("group", "moved", "GROUP_ACTIVE", "has members"),
+                new Skipped("group", "app", "STREAMS_TOPICS_MISSING", "lacks its changelog")));
+        assertThat(groups.obstacles())
+                .containsExactly(
+                        Obstacle.lasting("groups .*: can be hidden"),
+                        Obstacle.passing("coordinator the source: has no leader"),
+                        Obstacle.lasting("group config g: was rejected"));
+        assertThat(groups.notes()).containsExactly("group app: lacks its changelog");
+    }
+}
