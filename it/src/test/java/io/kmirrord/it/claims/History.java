@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.claims;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The events of one round, and the false claims among them. Not thread-safe. */
+final class History {
+    private final long seed;
+    private final long startNanos = System.nanoTime();
+    private final List<String> events = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
+
+    History(long seed) {
+        this.seed = seed;
+    }
+
+    void add(String event) {
+        long millis = Duration.ofNanos(System.nanoTime() - startNanos).toMillis();
+        events.add("%7d ms  %s".formatted(millis, event.strip().replace("\n", "\n              ")));
+    }
+
+    /** Records a false claim. The round continues, so that one run shows all of them. */
+    void violation(String description) {
+        violations.add("seed " + seed + ": " + description);
+        add("VIOLATION: " + description);
+    }
+
+    List<String> violations() {
+        return List.copyOf(violations);
+    }
+
+    @Override
+    public String toString() {
+        return "Seed " + seed + "; repeat it with -Dtest.jvm.args=-Dclaims.seeds=" + seed + "\n"
+                + String.join("\n", events);
+    }
+}
