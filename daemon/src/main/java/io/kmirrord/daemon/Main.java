@@ -4,6 +4,7 @@ package io.kmirrord.daemon;
 import io.kmirrord.daemon.config.ConfigFile;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.partition.EffectObserver;
+import io.kmirrord.daemon.rescue.LocalFailover;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.io.IOException;
@@ -26,6 +27,7 @@ public final class Main {
     private static final long CLOSE_MS = 8_000;
     private static final String HELP = """
             Usage: kmirrord FILE
+                   kmirrord --failover MIRROR [--topics PATTERNS] [--yes] FILE
                    kmirrord --help | --version
 
             Runs the mirroring daemon for the Kafka broker on this host until it receives SIGTERM.
@@ -33,6 +35,10 @@ public final class Main {
 
               FILE            Properties file with the daemon settings. bootstrap.servers and
                               bridge.socket are required; see example.properties.
+              --failover      Fail over without the state topic: make the mirror's partitions that
+                              this broker leads writable, and exit. Run it on every broker host.
+              --topics        Comma-separated topic names or RE2 patterns; default all.
+              --yes           Confirm the failover. Without it, fenced partitions are only listed.
               -h, --help      Print this help and exit.
               -V, --version   Print the version and the commit, and exit.
 
@@ -45,6 +51,9 @@ public final class Main {
             Exit codes:
               1   Fatal error, such as a second daemon for the same broker.
               2   Invalid arguments or settings.
+              3   --failover: the broker has no replica of the mirror, or its bridge is not linked.
+              5   --failover: the storage bridge is unreachable.
+              7   --failover: some partitions are still fenced.
             """;
 
     private Main() {}
@@ -57,8 +66,19 @@ public final class Main {
             System.out.println("kmirrord " + Version.BUILD.version());
             System.out.println("Java " + Runtime.version());
             System.out.println("commit " + Version.BUILD.commit());
+        } else if (arguments.contains(LocalFailover.OPTION)) {
+            System.exit(failOver(arguments));
         } else {
             run(args, EffectObserver.NONE);
+        }
+    }
+
+    private static int failOver(List<String> arguments) {
+        try {
+            return LocalFailover.run(arguments, System.out);
+        } catch (SettingsException e) {
+            report(e.problems(), System.err);
+            return USAGE;
         }
     }
 
@@ -106,8 +126,10 @@ public final class Main {
                     + " arguments; accepted: exactly one, the path of a properties file. Run `kmirrord --help`."));
         }
         if (args[0].startsWith("-") && !Files.exists(Path.of(args[0]))) {
-            throw new SettingsException(List.of("Unknown option '" + args[0]
-                    + "'; accepted: --help, --version, or the path of a properties file. Run `kmirrord --help`."));
+            throw new SettingsException(
+                    List.of(
+                            "Unknown option '" + args[0]
+                                    + "'; accepted: --help, --version, --failover, or the path of a properties file. Run `kmirrord --help`."));
         }
         return new ConfigFile(Path.of(args[0]), System.getenv());
     }

@@ -38,8 +38,8 @@ public sealed interface Effect {
      *
      * Brings the partition into at least a phase of the topic's fence and waits until it is in force on this broker. A
      * later phase of the same generation stays: a sleeper of an older leadership may have put it. STOPPED in this
-     * generation is ALREADY_OPEN, a later generation is GENERATION_OVERTAKEN.
-     *
+     * generation is ALREADY_OPEN, unless a stop finds it in force on this broker and continues to record its position.
+     * A later generation is GENERATION_OVERTAKEN.
      *
      * @param decideStop the topic's stop epoch E is decided, once per topic and generation, by the first who asks
      *     ({@link io.kmirrord.statemachine.decision.EpochBlocks#stopEpoch} over all its partitions). Answer:

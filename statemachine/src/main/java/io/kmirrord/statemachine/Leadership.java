@@ -101,8 +101,21 @@ final class Leadership {
             Position position = stopping.position();
             return Entry.stopped(stopping.with(led.core()), position, now, "found open: the stop had ended");
         }
-        boolean behind = fence.generation() > desired.generation() || (open && !(led instanceof Stopped));
-        return behind ? Entry.failed(led, rolledBack(fence, led), now) : Resume.of(led, now, reason);
+        // A stop of an open partition changes nothing in the log. It only records LME and LMO.
+        boolean stops = desired.state() == Desired.STOPPED && desired.generation() == fence.generation();
+        boolean behind = fence.generation() > desired.generation() || (open && !stops && !(led instanceof Stopped));
+        return behind ? Entry.failed(led, rolledBack(fence, led), now) : Resume.of(touched(led, fence), now, reason);
+    }
+
+    /**
+     * A fence past PREPARING proves that the log can contain mirrored transactions, even if the state topic has lost that
+     * record. The stop must then abort them and write the mark (hazards.md#state-topic-rollback).
+     */
+    private static Led touched(Led led, FenceSeen fence) {
+        Core core = led.core();
+        boolean mirrored = fence.generation() == core.generation()
+                && (fence.phase() == FencePhase.MIRRORING || fence.phase() == FencePhase.STOPPING);
+        return mirrored ? led.with(core.withMemory(core.memory().withTouch(Touch.CUT))) : led;
     }
 
     private static Failure rolledBack(Led led, DesiredState desired) {

@@ -112,6 +112,31 @@ final class StoppingTest {
     }
 
     @Test
+    void aPartitionThatWasOpenedWithoutTheStateTopicGetsItsPositionRecorded() {
+        FenceSeen open = new FenceSeen(1, FencePhase.STOPPED, E);
+        Recorded outdated = Walk.mirroring().recorded();
+        Walk walk = new Walk()
+                .lead(E + 1, desired(1, 1, Desired.STOPPED), Walk.SETTINGS, outdated, open)
+                .result(id -> new Event.FencePut(id, E))
+                .result(id -> new Event.HighWatermarkReached(id, 60, 5))
+                .fail(FailureCode.ALREADY_OPEN);
+        Position position = ((Stopped) walk.state()).position();
+        assertThat(List.of(position.lme(), position.lmo(), position.stopEpoch()))
+                .isEqualTo(List.of(5, 60L, E));
+    }
+
+    @Test
+    void aMirroredPartitionWhoseRecordWasLostStillHasItsTransactionsAborted() {
+        for (FencePhase phase : List.of(FencePhase.MIRRORING, FencePhase.STOPPING)) {
+            Walk walk = new Walk()
+                    .lead(E, desired(1, 1, Desired.STOPPED), Walk.SETTINGS, null, new FenceSeen(1, phase, E))
+                    .result(id -> new Event.FencePut(id, E))
+                    .result(id -> new Event.HighWatermarkReached(id, 60, 5));
+            assertThat(names(walk.last())).as("%s", phase).contains("AbortOpen");
+        }
+    }
+
+    @Test
     void anOpenPartitionIsNeverStoppedAgain() {
         Walk walk = Walk.stopping()
                 .result(id -> new Event.FencePut(id, E))

@@ -2,6 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.Plan;
@@ -33,6 +35,22 @@ class DesiredStateCommand extends MirrorVerb {
 
     @Override
     final int run() {
+        if (verb != DesiredStateVerb.FAILOVER && verb != DesiredStateVerb.STOP) {
+            return execute();
+        }
+        LocalFailoverHint hint = new LocalFailoverHint(mirror, topics.patterns().texts());
+        try {
+            int exitCode = execute();
+            if (exitCode != ExitCode.OK) {
+                note(hint.text() + ".");
+            }
+            return exitCode;
+        } catch (CliException e) {
+            throw hint.addTo(e);
+        }
+    }
+
+    private int execute() {
         change.timeout();
         var plan = new DesiredStatePlan(verb, mirror, topics.patterns());
         var stamp = context().stamp();

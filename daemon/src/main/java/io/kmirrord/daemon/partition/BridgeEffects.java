@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /** Effects that the local bridge carries out. Thread-safe. */
 final class BridgeEffects {
@@ -44,14 +45,16 @@ final class BridgeEffects {
 
     CompletableFuture<Response.PartitionDescription> describe(TopicIdPartition id) {
         return bridge.send(new Request.Describe(List.of(id)), Response.Description.class)
-                .thenApply(description -> {
-                    if (description.partitions().isEmpty()
-                            || !description.partitions().get(0).leader()) {
-                        throw new CompletionException(
-                                new BridgeException(ErrorCode.NOT_LEADER, "the local broker does not lead " + id));
-                    }
-                    return description.partitions().get(0);
-                });
+                .thenApply(description -> led(id, description));
+    }
+
+    private static Response.PartitionDescription led(TopicIdPartition id, Response.Description description) {
+        if (description.partitions().isEmpty()
+                || !description.partitions().get(0).leader()) {
+            throw new CompletionException(
+                    new BridgeException(ErrorCode.NOT_LEADER, "the local broker does not lead " + id));
+        }
+        return description.partitions().get(0);
     }
 
     CompletableFuture<Event> describeLog(MirrorPartition partition, Effect.DescribeLog effect) {
@@ -137,10 +140,22 @@ final class BridgeEffects {
 
     CompletableFuture<Event> awaitHighWatermark(MirrorPartition partition, Effect.AwaitHighWatermark effect) {
         EffectId id = effect.id();
-        return describe(partition.bridgeId())
-                .thenCompose(log -> await(partition, id, log.logEndOffset()))
-                .thenCompose(awaited -> describe(partition.bridgeId()))
-                .thenApply(log -> reached(id, log));
+        return bridge.send(new Request.Describe(List.of(partition.bridgeId())), Response.Description.class)
+                .thenCompose(description -> {
+                    Response.PartitionDescription log = led(partition.bridgeId(), description);
+                    Fence fence = description.fences().get(partition.id().topicId());
+                    return boundary(fence, partition, id, log)
+                            .map(CompletableFuture::completedFuture)
+                            .orElseGet(() -> await(partition, id, log.logEndOffset())
+                                    .thenCompose(awaited -> describe(partition.bridgeId()))
+                                    .thenApply(now ->
+                                            boundary(fence, partition, id, now).orElseGet(() -> reached(id, now))));
+                });
+    }
+
+    private static Optional<Event> boundary(
+            @Nullable Fence fence, MirrorPartition partition, EffectId id, Response.PartitionDescription log) {
+        return fence == null ? Optional.empty() : StopBoundary.passed(fence, partition, id, log);
     }
 
     private static Event reached(EffectId id, Response.PartitionDescription log) {

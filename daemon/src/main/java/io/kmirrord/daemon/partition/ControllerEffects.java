@@ -33,7 +33,10 @@ final class ControllerEffects {
      * there may be none after the outage that moved the leadership.
      */
     CompletableFuture<Event> putFence(MirrorPartition partition, Effect.PutFence effect) {
-        if (effect.phase() != FencePhase.MIRRORING || effect.decideStop()) {
+        if (effect.decideStop()) {
+            return advance(partition, effect).exceptionallyCompose(failure -> foundOpen(partition, effect, failure));
+        }
+        if (effect.phase() != FencePhase.MIRRORING) {
             return advance(partition, effect);
         }
         return local.fence(partition)
@@ -41,6 +44,18 @@ final class ControllerEffects {
                         .map(fence -> CompletableFuture.<Event>completedFuture(
                                 new Event.FencePut(effect.id(), fence.stopEpoch())))
                         .orElseGet(() -> advance(partition, effect)));
+    }
+
+    /** The stop of a partition that is already open continues, so that it records LME and LMO. */
+    private CompletableFuture<Event> foundOpen(MirrorPartition partition, Effect.PutFence effect, Throwable failure) {
+        if (!(Problems.unwrap(failure) instanceof EffectFailure known)
+                || known.failure().code() != FailureCode.ALREADY_OPEN) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        return local.fence(partition)
+                .thenApply(present -> present.filter(fence -> StopBoundary.isOpen(fence, partition, effect.id()))
+                        .map(fence -> new Event.FencePut(effect.id(), fence.stopEpoch()))
+                        .orElseThrow(() -> new CompletionException(known)));
     }
 
     /** Checks the fence that this node sees. That is enough: it is committed, and fences never move back. */

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.FencePhase;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -124,11 +128,19 @@ final class Effects {
             return local.awaitHighWatermark(partition, it);
         }
         if (effect instanceof Effect.AbortOpen it) {
-            return local.abortOpen(partition, it);
+            return unlessOpen(local.abortOpen(partition, it));
         }
         if (effect instanceof Effect.PutMark it) {
-            return local.putMark(partition, it);
+            return unlessOpen(local.putMark(partition, it));
         }
         throw new IllegalStateException("an effect that the actor carries out itself: " + effect);
+    }
+
+    /** The bridge rejects the writes of a stop once the partition is open, which {@link FenceStop} may have done. */
+    private static CompletableFuture<Event> unlessOpen(CompletableFuture<Event> write) {
+        return write.exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                Problems.unwrap(failure) instanceof BridgeException rejected && rejected.code() == ErrorCode.NOT_FENCED
+                        ? new EffectFailure(FailureCode.ALREADY_OPEN, String.valueOf(rejected.getMessage()))
+                        : failure));
     }
 }

@@ -79,6 +79,19 @@ final class ControllerEffectsTest {
     }
 
     @Test
+    void aStopContinuesOnlyIfThisBrokerSeesThePartitionOpen() {
+        bridge.rule(request -> request instanceof Request.AdvanceFence
+                ? new BridgeException(ErrorCode.NOT_FENCED, "open")
+                : controller.answer(request));
+
+        controller.fence(TOPIC, "dr;7;STOPPING;1048576;0=STOPPED");
+        assertThat(put(FencePhase.STOPPING, true)).isCompletedExceptionally();
+
+        controller.fence(TOPIC, "dr;7;STOPPING;1048576;1=STOPPED");
+        assertThat(put(FencePhase.STOPPING, true)).isCompletedWithValue(new Event.FencePut(ID, 1 << 20));
+    }
+
+    @Test
     void aGenerationBeginsForTheWholeTopicAndAStopIsDecided() {
         controller.fence(TOPIC, "dr;7;MIRRORING;-1;");
 

@@ -155,7 +155,6 @@ class LifeIT {
         Records.write(fixture.source(), "deleted", 3, 100);
         operator.requireFenced("deleted");
         operator.stopDaemons();
-        operator.deleteAutoCreatedStateTopic();
         assertThat(operator.destination("deleted"))
                 .as("nothing fetched, nothing cut, up to their end")
                 .isEqualTo(copied);
@@ -217,7 +216,6 @@ class LifeIT {
 
         operator.deleteStateTopic();
         operator.stopDaemons();
-        operator.deleteAutoCreatedStateTopic();
         operator.mirrorctl("state", "import", file);
         operator.startDaemons();
         operator.mirror("after-the-rollback", 1);

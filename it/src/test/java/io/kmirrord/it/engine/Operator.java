@@ -4,7 +4,6 @@ package io.kmirrord.it.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Metrics;
@@ -19,7 +18,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -67,18 +65,6 @@ record Operator(MirrorFixture fixture) {
         fixture.destinationOffsets().admin().deleteTopics(List.of(STATE)).all().get();
         // "was deleted", or "was replaced" if a write made the broker create a topic of that name first.
         awaitLost(String.valueOf(fixture.mirrors().topic().topicId()));
-    }
-
-    /** Deletes the topic that a broker created automatically for a daemon's last write, if it did. The daemons must be stopped. */
-    void deleteAutoCreatedStateTopic() throws Exception {
-        Admin admin = fixture.destinationOffsets().admin();
-        if (admin.listTopics().names().get().contains(STATE)) {
-            assertThat(Console.at(fixture.destination(), "list").err()).contains("created it automatically");
-            admin.deleteTopics(List.of(STATE)).all().get();
-            BridgeCluster.until(
-                    "the topic is deleted",
-                    () -> !admin.listTopics().names().get().contains(STATE));
-        }
     }
 
     /** Waits until every daemon says that the state topic is lost, and why, shows it, and acts for no partition. */

@@ -59,6 +59,11 @@ final class LogReader implements AutoCloseable {
         return read;
     }
 
+    /** Returns false if no partition had a leader at the start. Kafka's consumer cannot be polled then. */
+    boolean hasPartitions() {
+        return !read.isEmpty();
+    }
+
     /** Ends the turn that is under way, or the next one. */
     void wakeup() {
         consumer.wakeup();

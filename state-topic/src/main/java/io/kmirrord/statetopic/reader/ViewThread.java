@@ -119,6 +119,10 @@ final class ViewThread {
     }
 
     private void read() {
+        if (!reader.hasPartitions()) {
+            inbox.await(POLL);
+            return;
+        }
         LogReader.Turn turn = reader.turn(POLL);
         List<StateRecord> records = intake.take(turn.records());
         reader.advance();

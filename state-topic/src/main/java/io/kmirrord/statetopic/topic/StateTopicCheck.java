@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.view.StatePartitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * Finds what is wrong with a topic that exists. Immutable.
@@ -28,7 +29,7 @@ record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
             return refuse("topic " + topic.name() + " has " + Plural.of(topic.partitions(), "partition")
                     + "; accepted: exactly " + StatePartitions.COUNT
                     + ". It was created or altered outside kmirrord. If a broker created it automatically after the state"
-                    + " topic was deleted, stop the daemons, delete it, and run 'mirrorctl state import'. If another"
+                    + " topic was deleted, stop the daemons and run 'mirrorctl state import'. If another"
                     + " application uses it, set another state.topic");
         }
         String policy = topic.config(TopicSettings.CLEANUP_POLICY);
@@ -51,12 +52,20 @@ record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
     /** Checks the progress topic: nothing is decided by it, so nothing is refused. */
     static StateTopicCheck ofProgress(TopicFacts topic) {
         String policy = topic.config(TopicSettings.CLEANUP_POLICY);
-        return new StateTopicCheck(
-                Optional.empty(),
-                policy.equals("delete")
-                        ? List.of()
-                        : List.of("topic " + topic.name() + " has cleanup.policy=" + policy
-                                + ", so it grows indefinitely; set cleanup.policy=delete with kafka-configs"));
+        List<String> warnings = new ArrayList<>();
+        if (!policy.equals("delete")) {
+            warnings.add("topic " + topic.name() + " has cleanup.policy=" + policy
+                    + ", so it grows indefinitely; set cleanup.policy=delete with kafka-configs");
+        }
+        if (topic.partitions() != TopicSettings.PROGRESS_PARTITIONS
+                && number(topic, TopicConfig.RETENTION_MS_CONFIG) > TopicSettings.HOUR_MS) {
+            warnings.add("topic " + topic.name() + " has " + Plural.of(topic.partitions(), "partition")
+                    + " and retention.ms=" + topic.config(TopicConfig.RETENTION_MS_CONFIG)
+                    + ", so a broker probably created it automatically after it was deleted; set retention.ms="
+                    + TopicSettings.HOUR_MS + ", segment.ms=" + TopicSettings.HOUR_MS / 6 + " and "
+                    + TopicSettings.TIMESTAMPS + "=" + TopicSettings.TIMESTAMPS_VALUE + " with kafka-configs");
+        }
+        return new StateTopicCheck(Optional.empty(), warnings);
     }
 
     private static StateTopicCheck refuse(String text) {

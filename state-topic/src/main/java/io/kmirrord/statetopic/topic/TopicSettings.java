@@ -24,7 +24,7 @@ final class TopicSettings {
     static final int PROGRESS_PARTITIONS = 10;
 
     private static final int REPLICAS = 3;
-    private static final long HOUR_MS = 60 * 60_000L;
+    static final long HOUR_MS = 60 * 60_000L;
 
     private TopicSettings() {}
 

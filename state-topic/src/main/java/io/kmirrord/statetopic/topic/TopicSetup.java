@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.topic;
 
+import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
@@ -20,10 +21,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicCollection;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -64,6 +68,9 @@ public final class TopicSetup {
 
         NewTopic missing = TopicSettings.state(config.stateTopic(), brokers.size());
         TopicDescription state = existing(missing, create).orElseThrow(() -> notFound());
+        if (create && isAutoCreated(state)) {
+            state = replace(state, missing);
+        }
         TopicFacts facts = facts(state);
         StateTopicCheck check = StateTopicCheck.ofState(facts, brokers.size());
         if (check.refusal().isPresent()) {
@@ -77,6 +84,31 @@ public final class TopicSetup {
         warnings.addAll(progress(brokers.size(), create));
         warnings.forEach(LOG::warn);
         return new PreparedTopic(state.topicId(), clusterId, warnings);
+    }
+
+    /**
+     * Kafka's producer always requests automatic creation, so a daemon's last write to a deleted state topic can create a
+     * topic with the broker's defaults. No daemon acts on such a topic, so it contains no state. Only the default name
+     * qualifies: a mistyped --state-topic must never delete an application's topic.
+     */
+    private boolean isAutoCreated(TopicDescription topic) {
+        return topic.name().equals(StateTopicConfig.DEFAULT_STATE_TOPIC)
+                && topic.partitions().size() != StatePartitions.COUNT
+                && describedConfigs(topic.name()).values().stream()
+                        .flatMap(all -> all.entries().stream())
+                        .noneMatch(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
+    }
+
+    private TopicDescription replace(TopicDescription autoCreated, NewTopic topic) {
+        LOG.warn("Replacing topic {}, which a broker created automatically", topic.name());
+        // By id, so that a state topic that another command has just created is left alone.
+        answers.get(
+                admin.deleteTopics(TopicCollection.ofTopicIds(List.of(autoCreated.topicId())))
+                        .all(),
+                "deleting the automatically created topic " + topic.name(),
+                "DELETE on topic " + topic.name());
+        create(topic);
+        return awaitKnown(topic.name(), autoCreated.topicId());
     }
 
     /** Checks the progress topic. A client that only reads the state, as daemons do at a source, needs no right on it. */
@@ -112,6 +144,11 @@ public final class TopicSetup {
         if (found.isPresent() || !create) {
             return found;
         }
+        create(topic);
+        return Optional.of(awaitKnown(topic.name(), Uuid.ZERO_UUID));
+    }
+
+    private void create(NewTopic topic) {
         try {
             answers.getRaw(admin.createTopics(List.of(topic)).all());
             LOG.info("Created {}", topic);
@@ -121,13 +158,13 @@ public final class TopicSetup {
             }
             LOG.info("Topic {} was created by another at the same time", topic.name());
         }
-        return Optional.of(awaitKnown(topic.name()));
     }
 
     /** The broker that is asked next may not have heard of it yet. */
-    private TopicDescription awaitKnown(String topic) {
+    private TopicDescription awaitKnown(String topic, Uuid replaced) {
         while (true) {
             Optional<TopicDescription> found = describe(topic)
+                    .filter(known -> !known.topicId().equals(replaced))
                     .filter(known -> known.partitions().stream().noneMatch(partition -> partition.leader() == null));
             if (found.isPresent()) {
                 return found.get();

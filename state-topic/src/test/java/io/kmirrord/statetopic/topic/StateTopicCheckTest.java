@@ -36,6 +36,19 @@ final class StateTopicCheckTest {
     }
 
     @Test
+    void aProgressTopicWithTheBrokersDefaultsIsReported() {
+        Map<String, String> defaults = Map.of("cleanup.policy", "delete", "retention.ms", "604800000");
+        assertThat(StateTopicCheck.ofProgress(new TopicFacts("p", 1, 1, defaults))
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("created it automatically", "set retention.ms=3600000");
+        assertThat(StateTopicCheck.ofProgress(new TopicFacts("p", 10, 3, defaults))
+                        .warnings())
+                .isEmpty();
+    }
+
+    @Test
     void createdAsDesigned() {
         var created = TopicSettings.state("t", 5);
         assertThat(created.numPartitions()).isEqualTo(50);

@@ -87,14 +87,14 @@ public enum FailureCode {
                     + " source, and mirror that topic"),
     STATE_ROLLED_BACK(
             false,
-            "the fence in the metadata log is newer than the state topic: restore the state topic with"
-                    + " mirrorctl state import"),
+            "the fence in the metadata log is newer than the state topic: if the partition is open, run mirrorctl"
+                    + " failover to record that; otherwise restore the state topic with mirrorctl state import"),
     FENCE_REFUSED(false, "correct the cause that the storage bridge gives in the message, then run mirrorctl recover"),
     /** The fence says STOPPED for this generation: another daemon ended what this one is ending. */
     ALREADY_OPEN(
             false,
-            "no action is needed if the desired state is STOPPED; otherwise restore the state topic with"
-                    + " mirrorctl state import"),
+            "the partition is writable; to record that, run mirrorctl recover if the desired state is STOPPED, and"
+                    + " otherwise mirrorctl failover"),
     /** The fence belongs to a later generation, begun while this partition had no leader. */
     GENERATION_OVERTAKEN(
             false,

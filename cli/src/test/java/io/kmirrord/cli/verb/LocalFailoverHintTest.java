@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class LocalFailoverHintTest {
+    private final LocalFailoverHint hint = new LocalFailoverHint("west", List.of("orders-.*", "bills"));
+
+    @Test
+    void theCommandOpensOnlyTheRequestedTopics() {
+        CliException error = hint.addTo(CliError.LEADERLESS.with("west", 7, "__mirror_state"));
+        assertThat(error.remedy())
+                .contains("start a broker", "`kmirrord --failover west --topics 'orders-.*,bills' --yes ");
+        assertThat(error.error()).isEqualTo(CliError.LEADERLESS);
+    }
+
+    @Test
+    void aMissingPermissionIsNoReasonToBypassTheStateTopic() {
+        CliException denied = CliError.NOT_AUTHORIZED.with("no WRITE");
+        assertThat(hint.addTo(denied)).isSameAs(denied);
+    }
+}
