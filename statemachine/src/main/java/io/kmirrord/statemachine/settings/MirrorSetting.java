@@ -55,6 +55,12 @@ public final class MirrorSetting {
             Short.MAX_VALUE,
             "Replication factor of topics created on the destination; `-1` uses the destination's"
                     + " `default.replication.factor`, which defaults to 1");
+    static final Setting<Set<Integer>> IGNORED_NODES = TABLE.optional(
+            MirrorSettings.IGNORED_NODES,
+            Set.of(),
+            MirrorSettings::nodeIds,
+            "Comma-separated ids of destination nodes that do not delay starts, new topics and new partitions"
+                    + " [while they are down](daemon.md#destination-nodes-that-are-down)");
     static final Setting<Long> MAX_CUT_RECORDS = TABLE.number(
             "max.cut.records",
             100_000,

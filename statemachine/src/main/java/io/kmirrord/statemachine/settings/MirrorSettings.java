@@ -8,6 +8,8 @@ import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The settings of a mirror, as {@link MirrorSetting} lists them: keys without class names and without secrets
@@ -24,6 +26,7 @@ import java.util.Optional;
  * @param acls which ACLs are taken from the source
  * @param onSourceDelete what becomes of a topic that was deleted at the source
  * @param verify whether copies are compared with the source by themselves, and how fast
+ * @param ignoredNodes destination nodes that do not delay new topics while they are down
  */
 public record MirrorSettings(
         SourceSettings source,
@@ -38,7 +41,10 @@ public record MirrorSettings(
         ConfigSettings configs,
         AclSettings acls,
         OnSourceDelete onSourceDelete,
-        VerifySettings verify) {
+        VerifySettings verify,
+        Set<Integer> ignoredNodes) {
+    public static final String IGNORED_NODES = "nodes.ignored";
+
     /** The one setting that changes while copies run on. */
     public static final String FETCH_BYTES_PER_SECOND = "fetch.bytes.per.second";
 
@@ -76,7 +82,8 @@ public record MirrorSettings(
                 ConfigSettings.from(reader),
                 AclSettings.from(reader),
                 reader.get(MirrorSetting.ON_SOURCE_DELETE),
-                VerifySettings.from(reader));
+                VerifySettings.from(reader),
+                reader.get(MirrorSetting.IGNORED_NODES));
         reader.throwProblems();
         return settings;
     }
@@ -98,6 +105,18 @@ public record MirrorSettings(
     public Settings forTopic(boolean compacted) {
         return new Settings(
                 limits, retry, supportUncleanElection, onGap, onLongPause, compacted, configs.shrinkWaitMs());
+    }
+
+    static Set<Integer> nodeIds(String text) {
+        Set<Integer> ids = new TreeSet<>();
+        for (String id : text.split(",", -1)) {
+            if (!id.strip().matches("[0-9]{1,10}") || Long.parseLong(id.strip()) > Integer.MAX_VALUE) {
+                throw new IllegalArgumentException(
+                        "'" + text + "'; accepted: comma-separated node ids, such as 3 or 3,101");
+            }
+            ids.add(Integer.valueOf(id.strip()));
+        }
+        return Set.copyOf(ids);
     }
 
     private static short factor(SettingsReader reader) {

@@ -49,25 +49,37 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain) implements De
     /** A partition without a leader is not waited for any longer. */
     private static final int OFFSETS_MS = 10_000;
 
+    /** A running voter fetches at least twice a second. */
+    private static final long SILENT_MS = 10_000;
+
     @Override
     public CompletableFuture<Nodes> nodes() {
         CompletableFuture<Collection<Node>> brokers =
                 Answers.future(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
                         .nodes());
         return brokers.thenCombine(
-                voters(),
-                (nodes, voters) -> new Nodes(
+                Answers.future(admin.describeMetadataQuorum().quorumInfo()),
+                (nodes, quorum) -> new Nodes(
                         nodes.stream()
                                 .collect(Collectors.toMap(Node::id, node -> new Endpoint(node.host(), node.port()))),
-                        voters,
-                        Map.of()));
+                        quorum.voters().stream()
+                                .map(QuorumInfo.ReplicaState::replicaId)
+                                .collect(Collectors.toSet()),
+                        Map.of(),
+                        nodes.stream().filter(Node::isFenced).map(Node::id).collect(Collectors.toSet()),
+                        silent(quorum)));
     }
 
-    private CompletableFuture<Set<Integer>> voters() {
-        return Answers.future(admin.describeMetadataQuorum().quorumInfo())
-                .thenApply(info -> info.voters().stream()
-                        .map(QuorumInfo.ReplicaState::replicaId)
-                        .collect(Collectors.toSet()));
+    /** The leader reports the current time as its own last fetch, so all timestamps come from one clock. */
+    private static Set<Integer> silent(QuorumInfo quorum) {
+        long nowMs = quorum.voters().stream()
+                .mapToLong(voter -> voter.lastFetchTimestamp().orElse(0))
+                .max()
+                .orElse(0);
+        return quorum.voters().stream()
+                .filter(voter -> nowMs - voter.lastFetchTimestamp().orElse(0) > SILENT_MS)
+                .map(QuorumInfo.ReplicaState::replicaId)
+                .collect(Collectors.toSet());
     }
 
     @Override

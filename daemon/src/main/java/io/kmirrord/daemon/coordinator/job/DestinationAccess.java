@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import org.apache.kafka.common.TopicPartition;
 
 /** Requests of coordinators to the destination cluster. Thread-safe; does not block. */
@@ -80,12 +81,43 @@ public interface DestinationAccess {
      * @param addresses of the registered brokers, fenced ones included, by id
      * @param controllers ids of the voters of the metadata quorum
      * @param unguarded what is wrong with the storage bridges of controllers, by id; none is known to be until they are checked
+     * @param fenced brokers that the active controller has fenced
+     * @param silent voters that do not fetch from the active controller
      */
-    record Nodes(Map<Integer, Endpoint> addresses, Set<Integer> controllers, Map<Integer, String> unguarded) {
+    record Nodes(
+            Map<Integer, Endpoint> addresses,
+            Set<Integer> controllers,
+            Map<Integer, String> unguarded,
+            Set<Integer> fenced,
+            Set<Integer> silent) {
         public Nodes {
             addresses = Map.copyOf(addresses);
             controllers = Set.copyOf(controllers);
             unguarded = Map.copyOf(unguarded);
+            fenced = Set.copyOf(fenced);
+            silent = Set.copyOf(silent);
+        }
+
+        /** Nodes that are all running. */
+        public Nodes(Map<Integer, Endpoint> addresses, Set<Integer> controllers, Map<Integer, String> unguarded) {
+            this(addresses, controllers, unguarded, Set.of(), Set.of());
+        }
+
+        /** Returns these nodes without the fenced brokers and silent voters that are exempt. */
+        Nodes withoutDown(IntPredicate exemptBroker, IntPredicate exemptController) {
+            Map<Integer, Endpoint> brokers = new HashMap<>(addresses);
+            brokers.keySet().removeIf(broker -> fenced.contains(broker) && exemptBroker.test(broker));
+            Set<Integer> voters = new TreeSet<>(controllers);
+            voters.removeIf(voter -> silent.contains(voter) && exemptController.test(voter));
+            return new Nodes(brokers, voters, unguarded, fenced, silent);
+        }
+
+        /** Returns the brokers and controllers that are down, in order. */
+        public Set<Integer> down() {
+            Set<Integer> down = new TreeSet<>();
+            brokers().stream().filter(fenced::contains).forEach(down::add);
+            controllers.stream().filter(silent::contains).forEach(down::add);
+            return down;
         }
 
         public Set<Integer> brokers() {

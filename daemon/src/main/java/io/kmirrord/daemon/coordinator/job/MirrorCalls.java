@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,13 +59,20 @@ public record MirrorCalls(CoordinatorParts parts, MirrorState state, SourceCalls
     /** Asks for the nodes of the destination, and for what is wrong with the storage bridges of its controllers. */
     public DestinationAccess.Nodes nodes() {
         DestinationAccess.Nodes nodes = await(parts.destination()::nodes);
-        Map<Integer, String> unguarded = await(() -> parts.controller().check(nodes.controllers()));
-        return new DestinationAccess.Nodes(nodes.addresses(), nodes.controllers(), unguarded);
+        Set<Integer> controllers = downNodes().toCheck(nodes).controllers();
+        Map<Integer, String> unguarded = await(() -> parts.controller().check(controllers));
+        return new DestinationAccess.Nodes(
+                nodes.addresses(), nodes.controllers(), unguarded, nodes.fenced(), nodes.silent());
+    }
+
+    public DownNodes downNodes() {
+        return state.readOwn(view -> DownNodes.read(view, mirror()));
     }
 
     public NodeCheck check(DestinationAccess.Nodes nodes) {
+        DestinationAccess.Nodes required = downNodes().toCheck(nodes);
         long now = parts.nanos().getAsLong();
         return await(() -> CompletableFuture.supplyAsync(
-                () -> NodeCheck.of(nodes, node -> heartbeats.of(node, now)), parts.queue()::post));
+                () -> NodeCheck.of(required, node -> heartbeats.of(node, now)), parts.queue()::post));
     }
 }

@@ -47,13 +47,13 @@ public sealed interface NodeCheck {
         }
         return unknown
                 ? new NotYet()
-                : new Missing(
-                        new Refusal(
-                                Refusal.Code.NODES_WITHOUT_BRIDGE,
-                                missing.size() + " of " + Plural.of(nodes.all().size(), "registered node") + " "
-                                        + (missing.size() == 1 ? "is" : "are")
-                                        + " not protected by a linked storage bridge: " + String.join(", ", missing)
-                                        + ". Every broker needs the storage bridge and a daemon, and every dedicated controller needs"
-                                        + " the storage bridge; install or start them, or unregister a node that was permanently removed"));
+                : new Missing(new Refusal(
+                        Refusal.Code.NODES_WITHOUT_BRIDGE,
+                        missing.size() + " of " + Plural.of(nodes.all().size(), "registered node") + " "
+                                + (missing.size() == 1 ? "is" : "are")
+                                + " not protected by a linked storage bridge: " + String.join(", ", missing)
+                                + ". Every broker needs the storage bridge and a daemon, and every dedicated controller needs"
+                                + " the storage bridge; install or start them, or unregister a node that was permanently removed"
+                                + DownNodes.override(nodes.down())));
     }
 }

@@ -5,6 +5,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.DownNodes;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
@@ -60,7 +61,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
                     keep.least() == range.base()
                             ? ""
                             : ", above its own range: reserved earlier, or the source's came in between");
-            drain(keep.least());
+            drain(calls.downNodes().toDrain(nodes, keep.least() == range.base()), keep.least());
         }
     }
 
@@ -82,10 +83,10 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
         }
     }
 
-    private void drain(long least) {
+    private void drain(DestinationAccess.Nodes brokers, long least) {
         DrainReport report;
         try {
-            report = await(() -> calls.parts().destination().drainProducerIds(nodes, least, atMost(DRAIN)));
+            report = await(() -> calls.parts().destination().drainProducerIds(brokers, least, atMost(DRAIN)));
         } catch (NoAnswerException e) {
             throw notDrained("cannot request producer ids from the brokers: " + e.getMessage());
         }
@@ -100,7 +101,8 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
             throw notDrained(report.undrained().size() + " of "
                     + Plural.of(report.brokers().size(), "registered broker") + " may still assign producer ids below "
                     + least + ", which can collide with those in mirrored batches: " + report.text()
-                    + ". Restore these brokers, or unregister any that were permanently removed, then retry the start");
+                    + ". Restore these brokers, or unregister any that were permanently removed, then retry the start"
+                    + DownNodes.override(brokers.down()));
         }
     }
 
