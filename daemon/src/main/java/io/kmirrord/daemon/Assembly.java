@@ -8,11 +8,13 @@ import io.kmirrord.daemon.config.ConfigFile;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.limits.LimitWatch;
 import io.kmirrord.daemon.monitoring.Monitoring;
+import io.kmirrord.daemon.monitoring.systemd.Sandbox;
 import io.kmirrord.daemon.partition.EffectObserver;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.protocol.security.ClientCertificate;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +66,7 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
                 limits.pace(),
                 network,
                 certificate(config.destination().client()));
+        status.directoryProblems(directoryProblems(config));
         Monitoring monitoring;
         try {
             monitoring = new Monitoring(
@@ -78,6 +81,16 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
                 new Daemon(config, network, bridge, limits.pace(), monitoring.events(), status, observer, fatal);
         monitoring.running(status, daemon.probes());
         return new Assembly(List.of(monitoring::stopping, daemon, limits, monitoring, bridge, network));
+    }
+
+    /** Only warnings: a daemon that cannot salvage must still replicate and fail over. */
+    private static List<String> directoryProblems(DaemonConfig config) {
+        Sandbox sandbox = Sandbox.ofThisProcess();
+        List<String> problems = new ArrayList<>();
+        sandbox.problem("data.dir", config.destination().dataDir()).ifPresent(problems::add);
+        sandbox.problem("salvage.dir", config.destination().salvageDir()).ifPresent(problems::add);
+        problems.forEach(LOG::warn);
+        return problems;
     }
 
     /** Read once, as Kafka's clients do: a new file counts after a restart. */

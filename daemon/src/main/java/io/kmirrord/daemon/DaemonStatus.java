@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** State of a daemon, from its start on. Thread-safe. */
@@ -44,6 +45,7 @@ final class DaemonStatus implements MetricsSource {
     private volatile Supplier<Map<String, ClientCertificate>> ofSources = Map::of;
 
     private volatile Supplier<List<String>> sourceNotes = List::of;
+    private volatile List<String> directoryProblems = List.of();
 
     /** @param certificate that the destination is shown */
     DaemonStatus(long fetchLimit, FetchPace pace, NettyResources network, Optional<ClientCertificate> certificate) {
@@ -80,9 +82,14 @@ final class DaemonStatus implements MetricsSource {
         sourceNotes = current;
     }
 
+    void directoryProblems(List<String> atStartup) {
+        directoryProblems = List.copyOf(atStartup);
+    }
+
     @Override
     public List<String> notes() {
-        return sourceNotes.get();
+        return Stream.concat(directoryProblems.stream(), sourceNotes.get().stream())
+                .toList();
     }
 
     @Override

@@ -25,6 +25,7 @@ public final class ServiceNotifier implements AutoCloseable {
     private static final Path PROGRAM = Path.of("systemd-notify");
     private static final Duration DEADLINE = Duration.ofSeconds(6);
     private static final Duration STOPPING_DEADLINE = Duration.ofSeconds(1);
+    private static final int PROBES_PER_TIMEOUT = 6;
 
     private final NotifySettings settings;
     private final NotifyCommand command;
@@ -51,11 +52,18 @@ public final class ServiceNotifier implements AutoCloseable {
     public void ready(Supplier<List<String>> liveness) {
         post(List.of("READY=1", "STATUS=running"));
         settings.watchdog().ifPresent(limit -> {
-            // Half of it, as sd_watchdog_enabled(3) asks for.
-            long periodNanos = limit.toNanos() / 2;
+            long periodNanos = period(limit).toNanos();
             Future<?> unused = thread.scheduleAtFixedRate(
                     () -> heartbeat(liveness), periodNanos, periodNanos, TimeUnit.NANOSECONDS);
         });
+    }
+
+    /**
+     * Returns the time between two probes. With the half that sd_watchdog_enabled(3) suggests, the notification after one
+     * failed probe would be due exactly when the watchdog expires.
+     */
+    static Duration period(Duration watchdog) {
+        return watchdog.dividedBy(PROBES_PER_TIMEOUT);
     }
 
     /** The process ends. Waits until systemd knows, one second at most. To be called before anything else is closed. */

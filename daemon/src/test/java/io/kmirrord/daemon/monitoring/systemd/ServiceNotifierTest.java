@@ -39,6 +39,17 @@ final class ServiceNotifierTest {
     }
 
     @Test
+    void threeFailedProbesAndASlowFourthDoNotTripTheWatchdogOfTheUnit() throws IOException {
+        assertThat(Files.readAllLines(Path.of("../deploy/systemd/kmirrord@.service")))
+                .contains("WatchdogSec=60");
+        Duration watchdog = Duration.ofSeconds(60);
+        Duration slowestProbeAndSend = Duration.ofSeconds(5 + 6);
+
+        assertThat(ServiceNotifier.period(watchdog).multipliedBy(4).plus(slowestProbeAndSend))
+                .isLessThan(watchdog);
+    }
+
+    @Test
     void withoutSystemdNothingIsRun() throws IOException {
         Path mark = folder.resolve("ran");
         try (ServiceNotifier notifier = new ServiceNotifier(Map.of(), 7, script("touch " + mark))) {
