@@ -15,5 +15,5 @@ RUN mv /opt/kmirrord-bridge-* /opt/kmirrord-bridge \
     && chmod 2750 /run/kmirrord-bridge
 
 USER appuser
-ENV JDK_JAVA_OPTIONS=-javaagent:/opt/kmirrord-bridge/bridge/storage-bridge.jar=socket.path=/run/kmirrord-bridge/bridge.sock,allowed.users=10001
+ENV JDK_JAVA_OPTIONS=-javaagent:/opt/kmirrord-bridge/bridge/storage-bridge.jar=socket.path=/run/kmirrord-bridge/bridge.sock,allowed.users=10001,fences.required=true
 VOLUME /run/kmirrord-bridge

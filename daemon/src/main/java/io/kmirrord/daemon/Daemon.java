@@ -95,6 +95,8 @@ final class Daemon implements AutoCloseable {
                 return;
             }
             status.greeted(hello);
+            // A broker can restart with a bridge that does not link, or with one that does.
+            node.repeat(this::refreshHello, OPEN_AGAIN);
             LOG.info(
                     "bridge {} of node {} on {}, adapter {}, roles {}",
                     hello.bridgeVersion(),
@@ -104,6 +106,13 @@ final class Daemon implements AutoCloseable {
                     hello.roles());
             open(hello, new RefusalNotice(node, config.destination().state(), hello.nodeId()));
         });
+    }
+
+    private void refreshHello() {
+        CompletableFuture<Response.Hello> current = bridge.hello();
+        if (current.isDone() && !current.isCompletedExceptionally()) {
+            status.greeted(current.join());
+        }
     }
 
     private void open(Response.Hello hello, RefusalNotice notice) {

@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,7 @@ public final class HeartbeatWriter {
     private long beat;
     private long lastMs;
     private boolean linked;
+    private String bridgeProblem = "";
     private boolean writing;
     private boolean asking;
     /** Counts of our own heartbeats that were not read yet. One whose write failed may arrive all the same. */
@@ -138,7 +140,17 @@ public final class HeartbeatWriter {
     }
 
     private void check() {
-        boolean now = isLinked(bridge.hello());
+        Response.Hello hello = current(bridge.hello());
+        boolean now = hello != null && hello.adapter() != null && hello.fenceInstalled();
+        // Kept while the broker is down: coordinators decide by it whether new topics may start without this broker.
+        if (hello != null) {
+            bridgeProblem = hello.adapter() != null
+                    ? ""
+                    : "its storage bridge is not linked with Kafka " + hello.brokerVersion()
+                            + ", so that broker accepts client writes to the mirror partitions that it leads and cannot"
+                            + " fail them over; stop broker " + self.nodeId()
+                            + " until it has a bridge that supports this version";
+        }
         long time = nowMs.getAsLong();
         // Also when the wall clock was set back.
         boolean due = lastMs == Long.MIN_VALUE || time - lastMs >= interval.toMillis() || time < lastMs;
@@ -150,9 +162,8 @@ public final class HeartbeatWriter {
     }
 
     /** The future is complete while there is a connection. */
-    private static boolean isLinked(CompletableFuture<Response.Hello> answer) {
-        Response.Hello hello = answer.isDone() && !answer.isCompletedExceptionally() ? answer.join() : null;
-        return hello != null && hello.adapter() != null && hello.fenceInstalled();
+    private static Response.@Nullable Hello current(CompletableFuture<Response.Hello> answer) {
+        return answer.isDone() && !answer.isCompletedExceptionally() ? answer.join() : null;
     }
 
     private void write(boolean nowLinked, long time) {
@@ -173,7 +184,7 @@ public final class HeartbeatWriter {
                         self.version(),
                         nowLinked,
                         time,
-                        "",
+                        bridgeProblem,
                         self.addresses().entries(),
                         DaemonRequest.CoordinatorRequest.types(),
                         coordinated.get()));

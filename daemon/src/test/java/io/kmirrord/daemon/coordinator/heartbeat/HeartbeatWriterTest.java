@@ -77,6 +77,20 @@ final class HeartbeatWriterTest {
     }
 
     @Test
+    void anUnlinkedBridgeIsReportedUntilALinkedOneResponds() {
+        bridge.hello(hello(null, false));
+        start();
+        awaitBeat(beat -> beat.problem().contains("not linked with Kafka 4.4.0"));
+
+        bridge.hello(null);
+        clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
+        awaitBeat(beat -> beat.atMs() > 1_000_000 && !beat.problem().isEmpty());
+
+        bridge.hello(hello("4.4", true));
+        awaitBeat(beat -> beat.problem().isEmpty());
+    }
+
+    @Test
     void theCountGrowsWhateverTheClockDoes() {
         start();
         awaitBeat(beat -> beat.beat() > 1_000_000);

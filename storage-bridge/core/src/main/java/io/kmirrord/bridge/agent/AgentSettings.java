@@ -29,9 +29,14 @@ final class AgentSettings {
      * @param argument what follows {@code =} in the option, empty for the defaults
      */
     static Map<String, String> read(String argument, String clusterId, int nodeId) throws IOException {
-        Map<String, String> settings = argument.startsWith("/") ? file(Path.of(argument)) : inline(argument);
+        Map<String, String> settings = read(argument);
         settings.putIfAbsent(SOCKET_PATH, SOCKET_DIR + clusterId + "-" + nodeId + ".sock");
         return settings;
+    }
+
+    /** Reads the settings as they are given. */
+    static Map<String, String> read(String argument) throws IOException {
+        return argument.startsWith("/") ? file(Path.of(argument)) : inline(argument);
     }
 
     private static Map<String, String> file(Path path) throws IOException {

@@ -5,6 +5,7 @@ import io.kmirrord.bridge.wire.Fence;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -21,10 +22,14 @@ final class FenceSearch implements Runnable, InvocationHandler {
     private static final long GIVE_UP_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final Object sharedServer;
+    private final @Nullable StartGuard guard;
     private volatile boolean wanted = true;
+    private boolean warned;
 
-    FenceSearch(Object sharedServer) {
+    /** @param guard null unless this node is a broker with {@code fences.required} */
+    FenceSearch(Object sharedServer, @Nullable StartGuard guard) {
         this.sharedServer = sharedServer;
+        this.guard = guard;
     }
 
     boolean wanted() {
@@ -80,9 +85,36 @@ final class FenceSearch implements Runnable, InvocationHandler {
                         && String.valueOf(resource.getValue()).contains(Fence.CONFIG_PREFIX);
             }
             wanted = any;
+            if (guard != null && guard.isActive()) {
+                guard.check(fenceConfigs(data), topicNames(image));
+            }
         } catch (ReflectiveOperationException | RuntimeException e) {
+            if (guard != null && guard.isActive() && !warned) {
+                warned = true;
+                BridgeLog.LOG.error("cannot read the fences, so this broker starts without enforcing them", e);
+            }
             wanted = true;
         }
         return null;
+    }
+
+    private static Map<String, String> fenceConfigs(Map<?, ?> resources) throws ReflectiveOperationException {
+        Map<String, String> configs = new HashMap<>();
+        for (Map.Entry<?, ?> resource : resources.entrySet()) {
+            if (String.valueOf(resource.getKey()).contains("type=BROKER, name='" + Fence.RESOURCE_NAME + "'")) {
+                ((Map<?, ?>) UnsupportedNode.call(resource.getValue(), "data"))
+                        .forEach((key, value) -> configs.put(String.valueOf(key), String.valueOf(value)));
+            }
+        }
+        return configs;
+    }
+
+    private static Map<String, String> topicNames(Object image) throws ReflectiveOperationException {
+        Map<String, String> names = new HashMap<>();
+        Map<?, ?> topics = (Map<?, ?>) UnsupportedNode.call(UnsupportedNode.call(image, "topics"), "topicsById");
+        for (Map.Entry<?, ?> topic : topics.entrySet()) {
+            names.put(String.valueOf(topic.getKey()), String.valueOf(UnsupportedNode.call(topic.getValue(), "name")));
+        }
+        return names;
     }
 }

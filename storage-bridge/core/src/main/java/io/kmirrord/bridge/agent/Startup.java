@@ -39,7 +39,7 @@ final class Startup {
             startLinked(argument, installation);
         } else {
             BridgeLog.LOG.error("broker " + report.brokerVersion()
-                    + " is not supported by this bridge: the node continues, but the bridge rejects every operation."
+                    + " is not supported by this bridge: it enforces no fences and rejects every operation."
                     + " Install a bridge that supports it. Missing: " + String.join("; ", problems));
             Hooks.install(sharedServer -> startUnsupported(argument, installation, sharedServer));
         }
@@ -91,8 +91,18 @@ final class Startup {
     }
 
     private static void startUnsupported(String argument, Installation installation, Object sharedServer) {
-        UnsupportedNode node = new UnsupportedNode(sharedServer);
+        UnsupportedNode node = new UnsupportedNode(sharedServer, fencesRequired(argument));
         node.follow();
         NodeServer.start(argument, node, settings -> new NodeOperations(node, installation, null));
+    }
+
+    /** Settings that cannot be read never stop a broker. */
+    private static boolean fencesRequired(String argument) {
+        try {
+            return OperationSettings.fencesRequired(AgentSettings.read(argument));
+        } catch (IOException | IllegalArgumentException e) {
+            BridgeLog.LOG.error("cannot read " + OperationSettings.FENCES_REQUIRED + "; the node continues", e);
+            return false;
+        }
     }
 }

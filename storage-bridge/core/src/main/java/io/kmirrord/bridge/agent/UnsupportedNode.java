@@ -18,9 +18,23 @@ final class UnsupportedNode implements HelloState {
     private final Object sharedServer;
     private final FenceSearch fences;
 
-    UnsupportedNode(Object sharedServer) {
+    /** @param fencesRequired the setting; see {@link StartGuard} */
+    UnsupportedNode(Object sharedServer, boolean fencesRequired) {
         this.sharedServer = sharedServer;
-        this.fences = new FenceSearch(sharedServer);
+        this.fences = new FenceSearch(
+                sharedServer, fencesRequired && isBroker(sharedServer) ? StartGuard.ofThisBroker() : null);
+    }
+
+    /** Unlike {@link #roles}, false in doubt: a dedicated controller must never be ended. */
+    private static boolean isBroker(Object sharedServer) {
+        try {
+            return String.valueOf(call(call(sharedServer, "brokerConfig"), "processRoles"))
+                    .toUpperCase(Locale.ROOT)
+                    .contains(Response.Role.BROKER.name());
+        } catch (ReflectiveOperationException e) {
+            BridgeLog.LOG.error("cannot read the roles of this node, so it starts without enforcing fences", e);
+            return false;
+        }
     }
 
     void follow() {

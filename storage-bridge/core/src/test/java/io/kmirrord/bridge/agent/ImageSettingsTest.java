@@ -3,6 +3,7 @@ package io.kmirrord.bridge.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.kafka.ops.OperationSettings;
 import io.kmirrord.bridge.server.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,9 @@ final class ImageSettingsTest {
     @Test
     void theBridgeServesTheUserOfTheDaemonImageOnTheSharedVolume() throws IOException {
         String option = find("kafka/Dockerfile", "-javaagent:[^=]+=(\\S+)");
-        ServerConfig config = ServerConfig.parse(AgentSettings.read(option, "4L6g3nShT-eMCtK--X86sw", 1));
+        ServerConfig config =
+                ServerConfig.parse(AgentSettings.read(option, "4L6g3nShT-eMCtK--X86sw", 1), OperationSettings.KEYS);
+        assertThat(OperationSettings.fencesRequired(AgentSettings.read(option))).isTrue();
         assertThat(config.socketPath()).isEqualTo(Path.of(find("kafka/Dockerfile", "VOLUME (\\S+)"), "bridge.sock"));
         assertThat(config.allowedUsers()).containsExactly(find("kmirrord/Dockerfile", "USER (\\d+)"));
     }

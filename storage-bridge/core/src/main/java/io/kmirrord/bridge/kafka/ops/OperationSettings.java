@@ -22,8 +22,12 @@ public record OperationSettings(long diskFloorBytes, int metadataRecordsPerSecon
     /** Key of {@link #topics} in bridge.properties. */
     public static final String TOPICS_ALLOWED = "topics.allowed";
 
+    /** Key of {@link #fencesRequired} in bridge.properties. */
+    public static final String FENCES_REQUIRED = "fences.required";
+
     /** Every key that {@link #of} reads. */
-    public static final Set<String> KEYS = Set.of(DISK_FLOOR_BYTES, METADATA_RECORDS_PER_SECOND, TOPICS_ALLOWED);
+    public static final Set<String> KEYS =
+            Set.of(DISK_FLOOR_BYTES, METADATA_RECORDS_PER_SECOND, TOPICS_ALLOWED, FENCES_REQUIRED);
 
     public static final OperationSettings DEFAULT = new OperationSettings(-1, 2_000, AllowedTopics.parse("*"));
 
@@ -43,12 +47,27 @@ public record OperationSettings(long diskFloorBytes, int metadataRecordsPerSecon
 
     /** Reads the {@link #KEYS}; an absent one has its default. */
     public static OperationSettings of(Map<String, String> properties) {
+        // Validated on a linked node too, so that a typo is found before the setting is needed.
+        boolean unused = fencesRequired(properties);
         return new OperationSettings(
                 Long.parseLong(properties.getOrDefault(DISK_FLOOR_BYTES, "-1").trim()),
                 Integer.parseInt(properties
                         .getOrDefault(METADATA_RECORDS_PER_SECOND, Integer.toString(DEFAULT.metadataRecordsPerSecond()))
                         .trim()),
                 AllowedTopics.parse(properties.getOrDefault(TOPICS_ALLOWED, "*")));
+    }
+
+    /**
+     * Returns whether a broker that cannot enforce existing fences must not start.
+     *
+     * @throws IllegalArgumentException if the value is not a boolean
+     */
+    public static boolean fencesRequired(Map<String, String> properties) {
+        String value = properties.getOrDefault(FENCES_REQUIRED, "false").trim();
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new IllegalArgumentException(FENCES_REQUIRED + "=" + value + "; accepted: true or false");
+        }
+        return value.equals("true");
     }
 
     /** Returns the floor of a disk of this size in bytes. */

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.agent;
+
+import io.kmirrord.bridge.kafka.ops.OperationSettings;
+import io.kmirrord.bridge.wire.Fence;
+import io.kmirrord.bridge.wire.Phase;
+import java.lang.management.ManagementFactory;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.management.JMException;
+import javax.management.ObjectName;
+
+/**
+ * Implements {@code fences.required}: ends a starting broker whose bridge is not linked, if it would accept client writes
+ * to a mirror partition. This is the only place where the bridge ends a node, so it acts on proof alone: whatever
+ * cannot be read lets the broker run. Confined to the metadata loader's thread.
+ */
+final class StartGuard {
+    private static final String BROKER_STATE = "kafka.server:type=KafkaServer,name=BrokerState";
+    /** Kafka's BrokerState values up to this one are NOT_RUNNING, STARTING and RECOVERY. */
+    private static final int RECOVERY = 2;
+
+    private static final int MOST_NAMED = 5;
+
+    /** Progress of the broker's startup. */
+    enum Stage {
+        STARTING,
+        STARTED,
+        UNKNOWN
+    }
+
+    private final Supplier<Stage> stage;
+    private final Consumer<String> end;
+    private boolean firstImage = true;
+    private boolean over;
+
+    /** @param end ends the process with a reason */
+    StartGuard(Supplier<Stage> stage, Consumer<String> end) {
+        this.stage = stage;
+        this.end = end;
+    }
+
+    static StartGuard ofThisBroker() {
+        return new StartGuard(StartGuard::brokerStage, StartGuard::halt);
+    }
+
+    /** Returns whether later metadata can still end the broker. */
+    boolean isActive() {
+        return !over;
+    }
+
+    /**
+     * Judges a metadata image. The first one can be outdated, so every image counts until the broker serves.
+     *
+     * @param configs of the resource that holds the fences
+     * @param topics names by topic id, in Kafka's text form
+     */
+    void check(Map<String, String> configs, Map<String, String> topics) {
+        Stage now = stage.get();
+        over |= now == Stage.STARTED || (now == Stage.UNKNOWN && !firstImage);
+        firstImage = false;
+        Set<String> fenced = fenced(configs, topics);
+        if (!over && !fenced.isEmpty()) {
+            end.accept(
+                    "this broker does not start: its storage bridge is not linked, so it would accept client writes to "
+                            + fenced.size() + " fenced mirror topic(s), including "
+                            + fenced.stream().limit(MOST_NAMED).toList()
+                            + ". Roll Kafka back or install a bridge that supports it. To start without fences, set "
+                            + OperationSettings.FENCES_REQUIRED + "=false in the bridge's settings");
+        }
+    }
+
+    /** Fences stay in the metadata log after a stop and after the deletion of their topic. Neither kind protects anything. */
+    private static Set<String> fenced(Map<String, String> configs, Map<String, String> topics) {
+        Map<String, String> fences = new HashMap<>();
+        topics.forEach((id, name) -> {
+            String fence = configs.get(Fence.CONFIG_PREFIX + id);
+            if (fence != null) {
+                fences.put(name, fence);
+            }
+        });
+        fences.values().removeIf(StartGuard::isOpen);
+        return new TreeSet<>(fences.keySet());
+    }
+
+    private static boolean isOpen(String text) {
+        try {
+            Fence fence = Fence.parse(text);
+            return fence.phase() == Phase.STOPPED
+                    && fence.exceptions().values().stream().allMatch(phase -> phase == Phase.STOPPED);
+        } catch (IllegalArgumentException e) {
+            // A linked bridge treats such a topic as fenced too.
+            return false;
+        }
+    }
+
+    /** The metric is a public interface, unlike the members that failed to link. */
+    private static Stage brokerStage() {
+        try {
+            Object state =
+                    ManagementFactory.getPlatformMBeanServer().getAttribute(new ObjectName(BROKER_STATE), "Value");
+            if (state instanceof Number number) {
+                return number.intValue() <= RECOVERY ? Stage.STARTING : Stage.STARTED;
+            }
+        } catch (JMException e) {
+            BridgeLog.LOG.warn(
+                    "cannot read " + BROKER_STATE + "; only the first metadata image is checked for fences", e);
+        }
+        return Stage.UNKNOWN;
+    }
+
+    /** Not System.exit: Kafka's shutdown hook would wait for this thread while the broker continues to start. */
+    private static void halt(String reason) {
+        BridgeLog.LOG.error(reason);
+        System.err.println("kmirrord storage bridge: " + reason);
+        Runtime.getRuntime().halt(1);
+    }
+}

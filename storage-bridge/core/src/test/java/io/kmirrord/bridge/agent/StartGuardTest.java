@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kmirrord.bridge.kafka.ops.OperationSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class StartGuardTest {
+    private static final Map<String, String> TOPICS = Map.of("id", "orders");
+    private static final Map<String, String> FENCED = Map.of("kmirrord.fence.id", "v1;west;1;MIRRORING;-1;");
+
+    private final List<String> ends = new ArrayList<>();
+    private StartGuard.Stage stage = StartGuard.Stage.STARTING;
+    private final StartGuard guard = new StartGuard(() -> stage, ends::add);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1;west;1;PREPARING;-1;", "v1;west;1;STOPPING;1048576;0=STOPPED", "v9;of a later release"})
+    void aFenceEndsAStartingBrokerEvenIfTheFirstImageLacksIt(String fence) {
+        guard.check(Map.of(), Map.of());
+        guard.check(Map.of("kmirrord.fence.id", fence), TOPICS);
+        assertThat(ends).singleElement().asString().contains("[orders]", "fences.required=false");
+    }
+
+    @Test
+    void fencesOfStoppedAndDeletedTopicsDoNotCount() {
+        guard.check(Map.of("kmirrord.fence.id", "v1;west;1;STOPPED;1048576;", "kmirrord.epochs.id", "7"), TOPICS);
+        guard.check(FENCED, Map.of("another-id", "orders"));
+        assertThat(ends).isEmpty();
+    }
+
+    @Test
+    void aBrokerThatHasStartedIsNeverEnded() {
+        stage = StartGuard.Stage.STARTED;
+        guard.check(FENCED, TOPICS);
+        // Kafka reports NOT_RUNNING again at the end of a shutdown.
+        stage = StartGuard.Stage.STARTING;
+        guard.check(FENCED, TOPICS);
+        assertThat(ends).isEmpty();
+    }
+
+    @Test
+    void withoutTheBrokersStateOnlyTheFirstImageCounts() {
+        stage = StartGuard.Stage.UNKNOWN;
+        guard.check(Map.of(), TOPICS);
+        guard.check(FENCED, TOPICS);
+        assertThat(ends).isEmpty();
+
+        new StartGuard(() -> stage, ends::add).check(FENCED, TOPICS);
+        assertThat(ends).hasSize(1);
+    }
+
+    @Test
+    void theSettingIsOffByDefaultAndOnInTheShippedFile() throws IOException {
+        String shipped =
+                Path.of("../../deploy/etc/bridge.properties").toAbsolutePath().toString();
+        assertThat(OperationSettings.fencesRequired(AgentSettings.read(shipped)))
+                .isTrue();
+        assertThat(OperationSettings.fencesRequired(Map.of())).isFalse();
+        assertThatThrownBy(() -> OperationSettings.of(Map.of("fences.required", "yes")))
+                .hasMessage("fences.required=yes; accepted: true or false");
+    }
+}
