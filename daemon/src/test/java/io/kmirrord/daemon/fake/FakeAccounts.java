@@ -46,7 +46,8 @@ public final class FakeAccounts implements ClusterAccounts {
 
     @Override
     public synchronized CompletableFuture<Map<String, List<String>>> users() {
-        return answer(Map.copyOf(users), userFailure);
+        // Map.copyOf takes quadratic time for many numbered names, whose hash codes are adjacent.
+        return answer(new HashMap<>(users), userFailure);
     }
 
     private <T> CompletableFuture<T> answer(T value, @Nullable RuntimeException failure) {
