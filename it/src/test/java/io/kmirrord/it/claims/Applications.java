@@ -55,7 +55,9 @@ final class Applications implements AutoCloseable {
         this.prefix = prefix;
         this.ledger = ledger;
         // A producer finds a new partition only when it refreshes its metadata.
-        this.plain = Clients.producer(source, "metadata.max.age.ms", 1_000);
+        // With more requests in flight, a partition that is just being created can accept the second batch before the
+        // first, which it then rejects as out of sequence until the delivery times out.
+        this.plain = Clients.producer(source, "metadata.max.age.ms", 1_000, "max.in.flight.requests.per.connection", 1);
         this.transactional = Clients.transactional(
                 source, prefix + "transactions", (int) Duration.ofMinutes(15).toMillis());
     }
