@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** Request to daemons. The interfaces that extend it say to which. Immutable. Class and component names are those of the JSON. */
 public sealed interface DaemonRequest extends RecordValue {
-    /** When nobody needs to do it any more, wall clock. */
+    /** Wall clock time after which the request is ignored. */
     long expiresMs();
 
     /** Request to the mirror's coordinator to start topics, or to say what that would do. */
@@ -110,8 +110,8 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
-     * Request of a daemon of release 0.1 to the one beside the active controller: nobody carries it out any more. Read so that it
-     * can be cleared away once it has expired.
+     * Obsolete request from a daemon of release 0.1 to the daemon of the active controller. It is decoded only so
+     * that it can be deleted after it expires.
      */
     record FormerRequest(long expiresMs) implements DaemonRequest {}
 

@@ -107,7 +107,7 @@ public final class StartJob {
         } catch (NotYetException e) {
             return CHECK_AGAIN;
         } catch (RefusedException e) {
-            // Whoever reads the log does not know which cluster the applications use, so it names no confirmation.
+            // The log names no confirmation flag, because the daemon cannot tell which cluster is active.
             LOG.warn(
                     "mirror {}: start rejected: {}",
                     calls.mirror(),
