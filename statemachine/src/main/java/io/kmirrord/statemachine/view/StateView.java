@@ -127,15 +127,7 @@ public final class StateView {
         Map<String, DesiredTopic> found = new TreeMap<>();
         topics.keySet().forEach(name -> {
             if (name.mirror().equals(mirror)) {
-                newestDesired(mirror, name.topic())
-                        .ifPresent(entry -> found.put(
-                                name.topic(),
-                                new DesiredTopic(
-                                        mirror,
-                                        name.topic(),
-                                        entry.getValue().topicId(),
-                                        desiredOf(entry),
-                                        entry.getValue().atMs())));
+                desiredTopic(mirror, name.topic()).ifPresent(topic -> found.put(name.topic(), topic));
             }
         });
         return found;
@@ -144,8 +136,18 @@ public final class StateView {
     /** Returns every mirror's desired state of topics of a name. */
     public List<DesiredTopic> desiredByMirrors(String topic) {
         return mirrors().stream()
-                .flatMap(mirror -> Optional.ofNullable(topics(mirror).get(topic)).stream())
+                .flatMap(mirror -> desiredTopic(mirror, topic).stream())
                 .toList();
+    }
+
+    private Optional<DesiredTopic> desiredTopic(String mirror, String topic) {
+        return newestDesired(mirror, topic)
+                .map(entry -> new DesiredTopic(
+                        mirror,
+                        topic,
+                        entry.getValue().topicId(),
+                        desiredOf(entry),
+                        entry.getValue().atMs()));
     }
 
     /** Returns the greatest generation that a definition, a desired state or a partition's state of a mirror names; 0 if none. */
