@@ -8,6 +8,7 @@ import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.daemon.controller.ProducerIdDrain;
 import io.kmirrord.daemon.coordinator.CoordinatorStatus;
 import io.kmirrord.daemon.coordinator.MirrorCoordinator;
+import io.kmirrord.daemon.coordinator.heartbeat.ForgottenFences;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
 import io.kmirrord.daemon.coordinator.job.AdminDestination;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
@@ -66,6 +67,7 @@ final class Coordination implements AutoCloseable {
     private final ProducerIdDrain drain;
     private final ClusterConfigs configs;
     private final EngineSources sources = new EngineSources();
+    private final ForgottenFences forgotten;
     private final GroupSettling settling;
     private final String stateTopic;
     private final Set<Integer> led = new HashSet<>();
@@ -115,6 +117,8 @@ final class Coordination implements AutoCloseable {
                 System::currentTimeMillis,
                 System::nanoTime));
         mirrors.start();
+        forgotten = new ForgottenFences(node, bridge, topic);
+        forgotten.start();
         new HeartbeatWriter(
                         node,
                         bridge,
@@ -123,9 +127,14 @@ final class Coordination implements AutoCloseable {
                         writer,
                         new HeartbeatWriter.Self(hello.nodeId(), host(), Version.BUILD.text(), addresses),
                         mirrors::coordinated,
+                        forgotten::topics,
                         config.runtime().heartbeatInterval(),
                         System::currentTimeMillis)
                 .start();
+        settling = settling(groups, shares, commits);
+    }
+
+    private GroupSettling settling(ClusterGroups groups, ClusterGroups shares, Function<String, GroupCommits> commits) {
         StopSettling groupSettling = new StopSettling(
                 GroupType.CONSUMER,
                 topic,
@@ -140,7 +149,7 @@ final class Coordination implements AutoCloseable {
                 mirror -> CompletableFuture.completedFuture(null),
                 mirror -> new ShareCommits(admin),
                 SETTLING_PATIENCE);
-        settling = (mirror, partition) -> CompletableFuture.allOf(
+        return (mirror, partition) -> CompletableFuture.allOf(
                 groupSettling.settle(mirror, partition), shareSettling.settle(mirror, partition));
     }
 
@@ -186,6 +195,7 @@ final class Coordination implements AutoCloseable {
     void leaderships(List<LocalLeadership> changed) {
         boolean moved = false;
         for (LocalLeadership leadership : changed) {
+            forgotten.leadership(leadership.partition(), leadership.topic(), leadership.isLed());
             int partition = leadership.partition().partition();
             if (leadership.topic().equals(stateTopic)) {
                 moved |= leadership.isLed() ? led.add(partition) : led.remove(partition);

@@ -7,9 +7,11 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
 
 /** A verb that changes desired states. */
@@ -35,7 +37,7 @@ class DesiredStateCommand extends MirrorVerb {
 
     @Override
     final int run() {
-        if (verb != DesiredStateVerb.FAILOVER && verb != DesiredStateVerb.STOP) {
+        if (!stops()) {
             return execute();
         }
         LocalFailoverHint hint = new LocalFailoverHint(mirror, topics.patterns().texts());
@@ -50,6 +52,10 @@ class DesiredStateCommand extends MirrorVerb {
         }
     }
 
+    private boolean stops() {
+        return verb == DesiredStateVerb.FAILOVER || verb == DesiredStateVerb.STOP;
+    }
+
     private int execute() {
         change.timeout();
         var plan = new DesiredStatePlan(verb, mirror, topics.patterns());
@@ -59,7 +65,10 @@ class DesiredStateCommand extends MirrorVerb {
             // The answer may have taken long, and the time of a stop says which records of the source are later than
             // it.
             var agreed = stamp.at(context().clock().millis());
-            return new Change(this, change, verb.toString(), mirror, agreed, awaitsLeaders())
+            UnaryOperator<ChangeReport> review = stops()
+                    ? new ForgottenTopics(this, destination, topics.patterns())::addTo
+                    : UnaryOperator.identity();
+            return new Change(this, change, verb.toString(), mirror, agreed, awaitsLeaders(), review)
                     .run(destination, view -> plan.decide(view, agreed));
         }
     }

@@ -89,7 +89,8 @@ final class PromoteCommand extends MirrorVerb {
                             mirror,
                             stamp,
                             true,
-                            report -> review(destination, plan, stopped, report))
+                            report -> new ForgottenTopics(this, destination, plan.patterns())
+                                    .addTo(review(destination, plan, stopped, report)))
                     .run(destination, view -> stop.decide(view, stopped, compared));
         }
     }

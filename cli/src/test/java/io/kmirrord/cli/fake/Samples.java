@@ -184,7 +184,8 @@ public final class Samples {
                         "",
                         null,
                         List.of(),
-                        node == 1 ? Map.of("west", coordinated(2_000)) : Map.of()));
+                        node == 1 ? Map.of("west", coordinated(2_000)) : Map.of(),
+                        List.of()));
     }
 
     /** A coordinator whose last successful group sync has an age, and whose discovery is current. */

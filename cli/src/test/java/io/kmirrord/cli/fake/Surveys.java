@@ -32,7 +32,8 @@ public final class Surveys {
                         "",
                         null,
                         DaemonRequest.CoordinatorRequest.types(),
-                        Map.of("west", Samples.coordinated(2_000)))));
+                        Map.of("west", Samples.coordinated(2_000)),
+                        List.of())));
     }
 
     /** Responds to every request for source offsets with a survey. Replaces the cluster's reaction. */

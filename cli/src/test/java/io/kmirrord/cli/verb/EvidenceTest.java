@@ -85,7 +85,8 @@ final class EvidenceTest {
                         "",
                         null,
                         List.of(),
-                        Map.of("west", Samples.coordinated(groupsAgeMs)))));
+                        Map.of("west", Samples.coordinated(groupsAgeMs)),
+                        List.of())));
     }
 
     private static SourceSurvey.Topic surveyed(

@@ -47,6 +47,10 @@ class StateTopicDownIT {
     private static final String MIRROR = MirrorFixture.MIRROR;
     private static final String STATE = "__mirror_state";
     private static final List<String> TOPICS = List.of("orders", "bills");
+
+    /** Started after the export. */
+    private static final String LATE = "late";
+
     private static final int PARTITIONS = 3;
     private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -75,14 +79,17 @@ class StateTopicDownIT {
             }
             fixture.startTopics(TOPICS);
             fixture.awaitMirrored(TOPICS, SOON);
+            export = fixture.destination().dir().resolve("state.jsonl").toString();
+            mirrorctl(0, "state", "export", export);
+            Records.create(fixture.source(), LATE, 1, 1);
+            fixture.startTopics(List.of(LATE));
+            fixture.mirrors().awaitState(MIRROR, LATE, 1, StateName.MIRRORING, SOON);
             fixture.source().nodes().forEach(KafkaNode::kill);
         } finally {
             open.close(Duration.ZERO);
         }
         mirrored = fixture.destinationOffsets().of(TOPICS);
-        export = fixture.destination().dir().resolve("state.jsonl").toString();
-        mirrorctl(0, "state", "export", export);
-        await("all replicas are in sync", () -> new Replicas(fixture).inSync(List.of("orders", "bills", STATE)));
+        await("all replicas are in sync", () -> new Replicas(fixture).inSync(List.of("orders", "bills", LATE, STATE)));
     }
 
     @Test
@@ -142,6 +149,21 @@ class StateTopicDownIT {
         recordTheFailover("bills");
     }
 
+    @Test
+    @Order(3)
+    void aTopicThatTheRestoredStateLacksKeepsTheFailoverFromSucceeding() throws Exception {
+        Console failover = mirrorctl(7, "failover", MIRROR, "--yes");
+        assertThat(failover.out()).containsPattern(LATE + " .*still fenced");
+        assertThat(failover.err()).contains("`kmirrord --failover " + MIRROR + " --yes ");
+
+        failOverOnEveryHost(LATE);
+        await(
+                "the daemons report no fenced topic",
+                () -> Console.at(fixture.destination(), "failover", MIRROR, "--yes")
+                                .exitCode()
+                        == 0);
+    }
+
     private static boolean isAutoCreated() {
         try (Producer<String, String> producer =
                 Clients.plain(fixture.destination().bootstrapServers(), "1")) {
@@ -156,7 +178,7 @@ class StateTopicDownIT {
         return leaders.size() == TOPICS.size() * PARTITIONS && ids.containsAll(leaders);
     }
 
-    private static void openOnEveryHost(String topic) throws Exception {
+    private static void failOverOnEveryHost(String topic) throws Exception {
         List<ToolRun> runs = new ArrayList<>();
         List<DaemonProcess> hosts = daemons();
         // A second round, as in the runbook: a preferred leader election can move a partition to a host that was done.
@@ -177,6 +199,10 @@ class StateTopicDownIT {
         assertThat(runs)
                 .allSatisfy(run -> assertThat(run.exitCode()).as("%s", run).isIn(0, 7));
         assertThat(runs.get(runs.size() - 1).out()).as("%s", runs).contains("all partitions are open");
+    }
+
+    private static void openOnEveryHost(String topic) throws Exception {
+        failOverOnEveryHost(topic);
 
         try (Producer<String, String> client =
                 Clients.idempotent(fixture.destination().bootstrapServers())) {

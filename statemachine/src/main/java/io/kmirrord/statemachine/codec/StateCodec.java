@@ -289,6 +289,7 @@ public final class StateCodec {
             value.putIfAbsent("allowedAddresses", mapper.nullNode());
             value.putIfAbsent("requests", mapper.createArrayNode());
             value.putIfAbsent("coordinated", mapper.createObjectNode());
+            value.putIfAbsent("forgotten", mapper.createArrayNode());
         }
         if (value.path("cutsFollowed") instanceof ArrayNode cuts) {
             value.putIfAbsent(

@@ -336,6 +336,7 @@ public sealed interface RecordValue
      *     report them. Only {@code mirrorctl} reads them: no daemon takes permissions from the state topic
      * @param requests types of coordinator requests that the daemon serves; empty if its release does not report them
      * @param coordinated by mirror, for those that the daemon coordinates; empty if its release does not report them
+     * @param forgotten topics that the daemon's broker leads and whose start the state topic has lost
      */
     record Heartbeat(
             long beat,
@@ -346,12 +347,14 @@ public sealed interface RecordValue
             String problem,
             @Nullable List<String> allowedAddresses,
             List<String> requests,
-            Map<String, Coordinated> coordinated)
+            Map<String, Coordinated> coordinated,
+            List<FencedTopic> forgotten)
             implements RecordValue {
         public Heartbeat {
             allowedAddresses = allowedAddresses == null ? null : List.copyOf(allowedAddresses);
             requests = List.copyOf(requests);
             coordinated = Map.copyOf(coordinated);
+            forgotten = List.copyOf(forgotten);
         }
 
         /** Of a daemon that coordinates no mirror. */
@@ -364,7 +367,17 @@ public sealed interface RecordValue
                 String problem,
                 @Nullable List<String> allowedAddresses,
                 List<String> requests) {
-            this(beat, host, daemonVersion, bridgeLinked, atMs, problem, allowedAddresses, requests, Map.of());
+            this(
+                    beat,
+                    host,
+                    daemonVersion,
+                    bridgeLinked,
+                    atMs,
+                    problem,
+                    allowedAddresses,
+                    requests,
+                    Map.of(),
+                    List.of());
         }
 
         /** Of a daemon that does not report the requests that it serves. */

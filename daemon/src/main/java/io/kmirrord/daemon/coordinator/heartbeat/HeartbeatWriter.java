@@ -7,6 +7,7 @@ import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -48,12 +49,14 @@ public final class HeartbeatWriter {
     private final StateWriter ofStates;
     private final Self self;
     private final Supplier<Map<String, Coordinated>> coordinated;
+    private final Supplier<List<FencedTopic>> forgotten;
     private final Duration interval;
     private final LongSupplier nowMs;
     private long beat;
     private long lastMs;
     private boolean linked;
     private String bridgeProblem = "";
+    private List<FencedTopic> reported = List.of();
     private boolean writing;
     private boolean asking;
     /** Counts of our own heartbeats that were not read yet. One whose write failed may arrive all the same. */
@@ -67,6 +70,7 @@ public final class HeartbeatWriter {
      * @param ofStates the transactional writer of this daemon, which learns from each write whether a later daemon of this node
      *     took over
      * @param coordinated by mirror; does not block
+     * @param forgotten see {@link ForgottenFences}; a change is written immediately
      * @param interval at most {@link #INTERVAL}
      * @param nowMs wall clock
      */
@@ -78,6 +82,7 @@ public final class HeartbeatWriter {
             StateWriter ofStates,
             Self self,
             Supplier<Map<String, Coordinated>> coordinated,
+            Supplier<List<FencedTopic>> forgotten,
             Duration interval,
             LongSupplier nowMs) {
         this.queue = queue;
@@ -87,6 +92,7 @@ public final class HeartbeatWriter {
         this.ofStates = ofStates;
         this.self = self;
         this.coordinated = coordinated;
+        this.forgotten = forgotten;
         this.interval = interval;
         this.nowMs = nowMs;
         this.lastMs = Long.MIN_VALUE;
@@ -155,7 +161,7 @@ public final class HeartbeatWriter {
         // Also when the wall clock was set back.
         boolean due = lastMs == Long.MIN_VALUE || time - lastMs >= interval.toMillis() || time < lastMs;
         // One write at a time: a state topic that cannot be written must not gather a backlog of old heartbeats.
-        if (!writing && (due || now != linked)) {
+        if (!writing && (due || now != linked || !reported.equals(forgotten.get()))) {
             write(now, time);
         }
         queue.schedule(this::check, CHECK_EVERY);
@@ -171,6 +177,7 @@ public final class HeartbeatWriter {
             LOG.info("storage bridge of node {} is {}", self.nodeId(), nowLinked ? "linked" : "not linked");
         }
         linked = nowLinked;
+        reported = forgotten.get();
         lastMs = time;
         beat = Math.max(beat + 1, time);
         writing = true;
@@ -187,7 +194,8 @@ public final class HeartbeatWriter {
                         bridgeProblem,
                         self.addresses().entries(),
                         DaemonRequest.CoordinatorRequest.types(),
-                        coordinated.get()));
+                        coordinated.get(),
+                        reported));
         queue.then(writer.write(List.of(record)), (done, problem) -> {
             writing = false;
             if (problem != null) {

@@ -43,6 +43,7 @@ final class HeartbeatWriterTest {
                         ofStates,
                         new HeartbeatWriter.Self(3, "host", "1.0", AllowedAddresses.NONE),
                         Map::of,
+                        List::of,
                         HeartbeatWriter.INTERVAL,
                         clock::get)
                 .start();
