@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway.Init") // start() sets the fields
 final class ClaimsIT {
     /** {@link StepTest} shows that these contain each known cause of a false claim. */
-    static final String SEEDS = "262,14,111,113,34";
+    static final String SEEDS = "262,14,111,113,34,4888";
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
