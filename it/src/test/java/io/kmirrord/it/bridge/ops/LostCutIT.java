@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LostCutIT {
     private static final int LOCAL = 1 << 20;
     private static final String PATIENCE_MS = "300000";
+    private static final String PENDING_FETCHES =
+            "kafka.server:type=DelayedOperationPurgatory,name=NumDelayedOperations,delayedOperation=Fetch";
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -65,6 +67,7 @@ final class LostCutIT {
         Request cut = topic.truncateRequest(6, LOCAL);
         follower.pause();
         try {
+            awaitNoPendingFetch(leader);
             // Only the leader is asked: the paused node would not answer.
             bridges.call(leader.id(), cut, Response.Cut.class);
             topic.beginAt(leader.id(), leaderEpoch);
@@ -89,5 +92,13 @@ final class LostCutIT {
         }
         bridges.close();
         bridges.kafka().close();
+    }
+
+    /** The response to a pending fetch would tell the follower of the truncation as soon as it resumes. */
+    private static void awaitNoPendingFetch(KafkaNode leader) throws Exception {
+        try (BrokerMeters meters = BrokerMeters.of(leader.pid())) {
+            BridgeCluster.until(
+                    "the follower's last fetch has expired", () -> meters.number(PENDING_FETCHES, "Value") == 0);
+        }
     }
 }
