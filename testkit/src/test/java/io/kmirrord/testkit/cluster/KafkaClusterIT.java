@@ -76,11 +76,13 @@ final class KafkaClusterIT {
     @Test
     void aBrokerThatJoinsLaterServesTheOthersTopics() throws Exception {
         RoundTrip.createTopic(cluster, "join", 3);
+        // A broker that another test failed to start keeps its id.
+        int nextId = cluster.brokers().size() + 1;
         var fourth = cluster.addBroker(options -> options.property("broker.rack", "late"));
         try {
-            assertThat(fourth.id()).isEqualTo(4);
+            assertThat(fourth.id()).isEqualTo(nextId);
             assertThat(fourth.role()).isEqualTo(NodeRole.BROKER);
-            assertThat(describe(fourth, 10_000)).contains(1, 2, 3, 4);
+            assertThat(describe(fourth, 10_000)).contains(1, 2, 3, nextId);
         } finally {
             fourth.stop();
         }
