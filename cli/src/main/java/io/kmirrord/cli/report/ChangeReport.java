@@ -59,6 +59,11 @@ public record ChangeReport(
                 all);
     }
 
+    /** Returns the same with other results. */
+    public ChangeReport withPartitions(List<PartitionResult> results) {
+        return new ChangeReport(verb, mirror, phase, steps, results, notes, details);
+    }
+
     @Override
     public int exitCode() {
         if (details.containsKey(LEFT_BEHIND)) {

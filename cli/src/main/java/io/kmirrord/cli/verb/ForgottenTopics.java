@@ -41,13 +41,6 @@ record ForgottenTopics(ClusterVerb verb, Destination destination, TopicPatterns 
                     "still fenced, because the state topic has lost its start",
                     "run `kmirrord --failover` on each broker host"));
         }
-        return new ChangeReport(
-                report.verb(),
-                report.mirror(),
-                report.phase(),
-                report.steps(),
-                results,
-                report.notes(),
-                report.details());
+        return report.withPartitions(results);
     }
 }

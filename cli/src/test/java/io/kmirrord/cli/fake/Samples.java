@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -222,5 +223,13 @@ public final class Samples {
                 "",
                 FakeCluster.NOW_MS - 1_000,
                 new PartitionProgress.Confirmation(partition + 1, FakeCluster.NOW_MS - 1_000, source >= 0));
+    }
+
+    /** Returns a heartbeat of node 9 that reports fenced topics which the state topic has lost. */
+    public static StateRecord forgotten(long ageMs, FencedTopic... topics) {
+        return new StateRecord(
+                new RecordKey.Heartbeat(9),
+                new RecordValue.Heartbeat(
+                        1, "h", "1", true, FakeCluster.NOW_MS - ageMs, "", null, List.of(), Map.of(), List.of(topics)));
     }
 }

@@ -18,7 +18,6 @@ import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
-import io.kmirrord.statemachine.view.StateRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,30 +55,14 @@ final class FailoverCommandTest {
                         "0:5/1200+1"));
     }
 
-    private void reportForgotten(long ageMs, FencedTopic... topics) {
-        cluster.state.seed(new StateRecord(
-                new RecordKey.Heartbeat(9),
-                new RecordValue.Heartbeat(
-                        1,
-                        "h",
-                        "1",
-                        true,
-                        FakeCluster.NOW_MS - ageMs,
-                        "",
-                        null,
-                        List.of(),
-                        Map.of(),
-                        List.of(topics))));
-    }
-
     @Test
     void topicsThatTheStateTopicHasLostAreNamed() {
         obey(cluster, StateName.STOPPED);
-        reportForgotten(
+        cluster.state.seed(Samples.forgotten(
                 0,
                 new FencedTopic("west", "never-seen", 1),
                 new FencedTopic("west", "users", FakeCluster.NOW_MS),
-                new FencedTopic("east", "of-another-mirror", 1));
+                new FencedTopic("east", "of-another-mirror", 1)));
         assertThat(cluster.run("failover", "west", "--topics", "orders").exitCode())
                 .isEqualTo(ExitCode.OK);
         var run = cluster.run("failover", "west");
@@ -94,14 +77,14 @@ final class FailoverCommandTest {
     @Test
     void theReportOfADaemonWithAnOlderViewIsIgnored() {
         obey(cluster, StateName.STOPPED);
-        reportForgotten(0, new FencedTopic("west", "orders", 1));
+        cluster.state.seed(Samples.forgotten(0, new FencedTopic("west", "orders", 1)));
         assertThat(cluster.run("failover", "west").exitCode()).isEqualTo(ExitCode.OK);
     }
 
     @Test
     void theLastReportOfADeadDaemonIsIgnored() {
         obey(cluster, StateName.STOPPED);
-        reportForgotten(60_000, new FencedTopic("west", "opened-since", 1));
+        cluster.state.seed(Samples.forgotten(60_000, new FencedTopic("west", "opened-since", 1)));
         assertThat(cluster.run("failover", "west").exitCode()).isEqualTo(ExitCode.OK);
     }
 

@@ -15,6 +15,7 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
+import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
@@ -116,6 +117,17 @@ final class PromoteCommandTest {
             assertThat(run.out()).contains("may be incomplete", "left behind: orders-0 is 5 offsets behind; group g");
         }
         assertThat(cluster.run("history").out()).contains("NOT COMPLETED", "orders-0 is 5 offsets behind");
+    }
+
+    @Test
+    void aFencedTopicThatTheStateTopicHasLostIsNoSuccess() {
+        answer(LEVEL, outcome(true, "", Map.of()));
+        cluster.state.seed(Samples.forgotten(0, new FencedTopic("west", "never-seen", 1)));
+
+        Run run = cluster.run("promote", "west");
+
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(run.out()).containsPattern("never-seen .*still fenced");
     }
 
     @Test
