@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -154,10 +153,10 @@ final class Applications implements AutoCloseable {
                 throw new AssertionError("The slow producer does not write to " + source);
             }
             if (!running.cancel(false)) {
-                result(running);
+                answer(running);
             }
             // The timer has one thread, so this returns after a write that is in flight.
-            result(timer.submit(() -> {}));
+            answer(timer.submit(() -> {}));
             slowProducer = null;
         }
         endTransaction(true);
@@ -181,19 +180,8 @@ final class Applications implements AutoCloseable {
         }
         Map<Position, String> values = new HashMap<>();
         sent.forEach((value, response) ->
-                values.put(new Position(partition, result(response).offset()), value));
+                values.put(new Position(partition, answer(response).offset()), value));
         return values;
-    }
-
-    private static <T> T result(Future<T> future) {
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            throw new AssertionError("The source rejected a write", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("Interrupted during a write", e);
-        }
     }
 
     @Override

@@ -1,21 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.claims;
 
-import static io.kmirrord.it.fixture.AdminAnswers.answer;
-
+import io.kmirrord.it.fixture.Quotas;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.fault.Direction;
 import io.kmirrord.testkit.fault.FaultLink;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Faults of the destination's processes and of the daemons' way to the source. Applications reach the source directly.
@@ -24,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Faults(Site destination, FaultLink link, Admin source) {
     void quota() {
-        limitConsumers(20_000.0);
+        Quotas.limitConsumers(source, 20_000.0);
     }
 
     void network(Step step) {
@@ -58,7 +53,7 @@ record Faults(Site destination, FaultLink link, Admin source) {
 
     void repair() {
         link.heal();
-        limitConsumers(null);
+        Quotas.limitConsumers(source, null);
         restartProcesses();
     }
 
@@ -69,13 +64,5 @@ record Faults(Site destination, FaultLink link, Admin source) {
         destination.daemons().byNode().values().stream()
                 .filter(daemon -> !daemon.isAlive())
                 .forEach(DaemonProcess::start);
-    }
-
-    private void limitConsumers(@Nullable Double bytesPerSecond) {
-        ClientQuotaEntity everyClient =
-                new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, null));
-        ClientQuotaAlteration.Op limit = new ClientQuotaAlteration.Op("consumer_byte_rate", bytesPerSecond);
-        answer(source.alterClientQuotas(List.of(new ClientQuotaAlteration(everyClient, List.of(limit))))
-                .all());
     }
 }

@@ -8,6 +8,7 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.LogBytes;
 import io.kmirrord.it.fixture.MirrorFixture;
+import io.kmirrord.it.fixture.Quotas;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
@@ -20,14 +21,11 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,19 +61,8 @@ final class ThrottledCompactedIT {
     }
 
     @AfterEach
-    void removeQuota() throws Exception {
-        limitAllConsumers(null);
-    }
-
-    private static void limitAllConsumers(@Nullable Double bytesPerSecond) throws Exception {
-        ClientQuotaEntity everyClient =
-                new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, null));
-        ClientQuotaAlteration.Op limit = new ClientQuotaAlteration.Op("consumer_byte_rate", bytesPerSecond);
-        fixture.sourceOffsets()
-                .admin()
-                .alterClientQuotas(List.of(new ClientQuotaAlteration(everyClient, List.of(limit))))
-                .all()
-                .get();
+    void removeQuota() {
+        Quotas.limitConsumers(fixture.sourceOffsets().admin(), null);
     }
 
     private static void put(TopicPartition partition, String key, byte @Nullable [] value) {
@@ -115,7 +102,7 @@ final class ThrottledCompactedIT {
         }
         mirror(table);
         alter(LogBytes.batches(fixture.destination().node(1), table).get(19));
-        limitAllConsumers(1_000_000.0);
+        Quotas.limitConsumers(fixture.sourceOffsets().admin(), 1_000_000.0);
 
         Console verify =
                 Console.at(fixture.destination(), "verify", fixture.mirror(), "--topics", table.topic(), "-o", "json");
@@ -144,7 +131,7 @@ final class ThrottledCompactedIT {
                                 "0.0001")));
         put(keys, "deleted", new byte[1]);
         mirror(keys);
-        limitAllConsumers(1_000.0);
+        Quotas.limitConsumers(fixture.sourceOffsets().admin(), 1_000.0);
         // This batch exceeds the burst, so every response to a fetch of it is throttled and empty.
         put(keys, "large", new byte[15_000]);
         put(keys, "deleted", null);
@@ -164,7 +151,7 @@ final class ThrottledCompactedIT {
                 .isTrue();
         assertThat(lag(keys).path("records").asLong()).isGreaterThan(tombstone);
         assertThat(fixture.destinationOffsets().require(keys).highWatermark()).isEqualTo(1);
-        limitAllConsumers(null);
+        Quotas.limitConsumers(fixture.sourceOffsets().admin(), null);
 
         assertThat(fixture.mirrors().awaitFailed(fixture.mirror(), keys.topic(), 1, FailureCode.LONG_PAUSE, SOON))
                 .contains("delete.retention.ms is 1000 on the source");

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
+import io.kmirrord.it.fixture.Quotas;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Shared;
 import io.kmirrord.testkit.junit.Clusters;
-import java.util.Collections;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,25 +31,14 @@ final class ThrottledSourceIT {
         Records.write(fixture.source(), new TopicPartition(TOPIC, 0), 2_000, 10_000);
         fixture.startTopics(List.of(TOPIC));
         fixture.awaitMirrored(List.of(TOPIC));
-        limitAllConsumers(fixture, 1_000_000.0);
+        Quotas.limitConsumers(fixture.sourceOffsets().admin(), 1_000_000.0);
         try {
             Console verify =
                     Console.at(fixture.destination(), "verify", fixture.mirror(), "--topics", TOPIC, "-o", "json");
             assertThat(verify.exitCode()).as(verify + fixture.daemonLogs()).isZero();
             assertThat(verify.json().path("verdict").asText()).isEqualTo("EQUAL");
         } finally {
-            limitAllConsumers(fixture, null);
+            Quotas.limitConsumers(fixture.sourceOffsets().admin(), null);
         }
-    }
-
-    private static void limitAllConsumers(MirrorFixture fixture, @Nullable Double bytesPerSecond) throws Exception {
-        ClientQuotaEntity everyClient =
-                new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, null));
-        ClientQuotaAlteration.Op limit = new ClientQuotaAlteration.Op("consumer_byte_rate", bytesPerSecond);
-        fixture.sourceOffsets()
-                .admin()
-                .alterClientQuotas(List.of(new ClientQuotaAlteration(everyClient, List.of(limit))))
-                .all()
-                .get();
     }
 }
