@@ -20,17 +20,17 @@ groups:
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordbehind
 
       - alert: KmirrordSourceAway
-        expr: max by (cluster, mirror) (kmirrord_source_away_seconds) > 60
+        expr: max by (cluster, mirror) (kmirrord_findings{code="SOURCE_UNREACHABLE"}) > 0
+        for: 1m
         labels:
           severity: critical
         annotations:
           summary: >-
-            The source of mirror {{ $labels.mirror }} has not responded for {{ $value | humanizeDuration }}: check the source
-            brokers and the network
+            The source of mirror {{ $labels.mirror }} does not respond: check the source brokers and the network
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordsourceaway
 
       - alert: KmirrordPartitionsFailed
-        expr: sum by (cluster, mirror) (kmirrord_partitions{state="FAILED"}) > 0
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="PARTITION_FAILED"}) > 0
         for: 5m
         labels:
           severity: critical
@@ -48,6 +48,26 @@ groups:
             Topics that match mirror {{ $labels.mirror }} but are not replicated, or only in part: {{ $value }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordtopicmissing
 
+      - alert: KmirrordUnderMinIsr
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="UNDER_MIN_ISR"}) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Partitions of mirror {{ $labels.mirror }} that cannot be failed over, because they have fewer in-sync replicas than
+            min.insync.replicas: {{ $value }}
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordunderminisr
+
+      - alert: KmirrordMinIsrUnknown
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="MIN_ISR_UNKNOWN"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The coordinator of mirror {{ $labels.mirror }} cannot tell whether its partitions have enough in-sync replicas
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordminisrunknown
+
       - alert: KmirrordPartitionsNotOpening
         expr: sum by (cluster, mirror) (kmirrord_partitions{state="STOPPING"}) > 0
         for: 2m
@@ -58,13 +78,12 @@ groups:
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordpartitionsnotopening
 
       - alert: KmirrordPartitionsStuck
-        expr: >-
-          sum by (cluster, mirror) (kmirrord_partitions{state=~"UNKNOWN|PREPARING|EPOCH_FENCING|ULE_RECOVERY|PAUSING"}) > 0
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="NOT_IN_DESIRED_STATE"}) > 0
         for: 15m
         labels:
           severity: warning
         annotations:
-          summary: "Partitions of mirror {{ $labels.mirror }} stuck while starting, recovering or pausing: {{ $value }}"
+          summary: "Partitions of mirror {{ $labels.mirror }} that do not reach their desired state: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordpartitionsstuck
 
       - alert: KmirrordCopyIncomplete
@@ -90,11 +109,11 @@ groups:
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordlagunconfirmed
 
       - alert: KmirrordCopyDiffers
-        expr: sum by (cluster, mirror) (kmirrord_copy_differences) > 0
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="REPLICA_DIFFERS"}) > 0
         labels:
           severity: critical
         annotations:
-          summary: "Differences from the source found in replicas of mirror {{ $labels.mirror }}: {{ $value }}"
+          summary: "Partitions of mirror {{ $labels.mirror }} with a replica that differs from the source: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcopydiffers
 
       # The counter appears with the first gap, which increase() cannot see. It is new if a successful scrape of the last hour

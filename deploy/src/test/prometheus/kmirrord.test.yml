@@ -104,8 +104,8 @@ tests:
     interval: 1m
     input_series:
       - *scraped
-      - series: 'kmirrord_source_away_seconds{mirror="west",instance="e1:9464"}'
-        values: '0 0 60 120 180'
+      - series: 'kmirrord_findings{code="SOURCE_UNREACHABLE",mirror="west",instance="e1:9464"}'
+        values: '_ _ 1x5'
     promql_expr_test:
       - eval_time: 2m
         expr: ALERTS{alertstate="firing"}
@@ -119,10 +119,8 @@ tests:
     interval: 1m
     input_series:
       - *scraped
-      - series: 'kmirrord_partitions{state="FAILED",mirror="west",instance="e1:9464"}'
-        values: '0 0 2x20'
-      - series: 'kmirrord_partitions_expected{mirror="west",instance="e1:9464"}'
-        values: '6x30'
+      - series: 'kmirrord_findings{code="PARTITION_FAILED",mirror="west",instance="e1:9464"}'
+        values: '_ _ 2x20'
     promql_expr_test:
       - eval_time: 6m
         expr: ALERTS{alertstate="firing"}
@@ -149,6 +147,36 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordTopicMissing",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
+  - name: KmirrordUnderMinIsr
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="UNDER_MIN_ISR",mirror="west",instance="e1:9464"}'
+        values: '_ _ 2x20'
+    promql_expr_test:
+      - eval_time: 6m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 7m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordUnderMinIsr",alertstate="firing",mirror="west",severity="critical"}'
+            value: 1
+
+  - name: KmirrordMinIsrUnknown
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="MIN_ISR_UNKNOWN",mirror="west",instance="e1:9464"}'
+        values: '_ _ 2x20'
+    promql_expr_test:
+      - eval_time: 16m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 17m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordMinIsrUnknown",alertstate="firing",mirror="west",severity="warning"}'
+            value: 1
+
   - name: KmirrordPartitionsNotOpening
     interval: 1m
     input_series:
@@ -170,10 +198,8 @@ tests:
     interval: 1m
     input_series:
       - *scraped
-      - series: 'kmirrord_partitions{state="PREPARING",mirror="west",instance="e1:9464"}'
-        values: '0 0 2x20'
-      - series: 'kmirrord_partitions_expected{mirror="west",instance="e1:9464"}'
-        values: '6x30'
+      - series: 'kmirrord_findings{code="NOT_IN_DESIRED_STATE",mirror="west",instance="e1:9464"}'
+        values: '_ _ 2x20'
     promql_expr_test:
       - eval_time: 16m
         expr: ALERTS{alertstate="firing"}
@@ -217,10 +243,8 @@ tests:
     interval: 1m
     input_series:
       - *scraped
-      - series: 'kmirrord_copy_differences{mirror="west",instance="e1:9464"}'
-        values: '0x5 1x10'
-      - series: 'kmirrord_copy_differences{mirror="west",instance="e2:9464"}'
-        values: '0x15'
+      - series: 'kmirrord_findings{code="REPLICA_DIFFERS",mirror="west",instance="e1:9464"}'
+        values: '_x6 1x10'
     promql_expr_test:
       - eval_time: 5m
         expr: ALERTS

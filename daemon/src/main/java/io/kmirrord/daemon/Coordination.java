@@ -29,6 +29,7 @@ import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.ProducerCommits;
 import io.kmirrord.daemon.sync.groups.ShareCommits;
 import io.kmirrord.daemon.sync.groups.StopSettling;
+import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -41,6 +42,7 @@ import io.kmirrord.statetopic.kafka.Answers;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -241,6 +243,8 @@ final class Coordination implements AutoCloseable {
         long nowMs = System.currentTimeMillis();
         // Before the first success, the offsets are at least as old as the lease.
         long ageMs = groups.lastMs() < 0 ? coordinated.leaseAgeMs() : Math.max(0, nowMs - groups.lastMs());
+        List<Finding> findings = new ArrayList<>(DaemonFindings.ofCoordinator(coordinated, reports, nowMs));
+        findings.addAll(status.inSync().getOrDefault(mirror, List.of()));
         // A topic that is not created yet counts as one that nobody acts for.
         return new DaemonSnapshot.Ownership(
                 mirror,
@@ -248,7 +252,7 @@ final class Coordination implements AutoCloseable {
                 unowned,
                 StateView.counts(reports.values()),
                 new DaemonSnapshot.GroupFigures(groups.committed(), ageMs),
-                DaemonFindings.ofCoordinator(coordinated, reports, nowMs));
+                findings);
     }
 
     @Override

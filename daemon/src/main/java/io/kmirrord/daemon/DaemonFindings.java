@@ -68,7 +68,7 @@ final class DaemonFindings {
         return evidence;
     }
 
-    /** Returns the findings by mirror. A daemon does not follow the ISR, which the brokers' own metrics report. */
+    /** Returns the findings by mirror. The ISR is left to the coordinator. */
     static Map<String, List<Finding>> ofPartitions(Map<String, Evidence> evidence, long nowMs) {
         Map<String, List<Finding>> findings = new HashMap<>();
         evidence.forEach((mirror, own) -> findings.put(

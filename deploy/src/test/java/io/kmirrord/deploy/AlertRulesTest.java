@@ -3,12 +3,15 @@ package io.kmirrord.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.assessment.FindingCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The alert rules fire when they should, and each has a test and a runbook. */
@@ -29,6 +32,19 @@ final class AlertRulesTest {
     void eachFiresAloneAndNoneOnAMirrorThatWorks() throws IOException, InterruptedException {
         Tool.assumeThere("promtool");
         Tool.output("promtool", "test", "rules", TESTS.toString());
+    }
+
+    /** A new finding must not leave the alerts silent while {@code describe} reports a problem. */
+    @Test
+    void everyFindingFiresAnAlert() throws IOException {
+        // The operator sets the threshold of the lag, and a node that does not work cannot report findings.
+        EnumSet<FindingCode> measuredDirectly = EnumSet.of(
+                FindingCode.LAGGING, FindingCode.PAUSED, FindingCode.DAEMON_DOWN, FindingCode.BRIDGE_NOT_LINKED);
+
+        assertThat(found("kmirrord_findings\\{code=~?\"([A-Z_|]+)", RULES).stream()
+                        .flatMap(codes -> Stream.of(codes.split("\\|", -1)))
+                        .map(FindingCode::valueOf))
+                .hasSameElementsAs(EnumSet.complementOf(measuredDirectly));
     }
 
     @Test

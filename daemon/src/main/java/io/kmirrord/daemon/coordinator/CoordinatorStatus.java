@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator;
 
 import io.kmirrord.daemon.coordinator.watch.Unowned;
 import io.kmirrord.daemon.sync.groups.GroupSync;
+import io.kmirrord.statemachine.assessment.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,18 +15,22 @@ import java.util.Set;
  * @param expected partitions of these at the destination, stopped topics left out, by mirror
  * @param unowned partitions of these that should have an actor and have none, each with the reason
  * @param groups what was done with group offsets, by mirror
+ * @param inSync findings about the ISR, by mirror
  */
 public record CoordinatorStatus(
         Set<String> mirrors,
         Map<String, Integer> expected,
         List<Unowned> unowned,
-        Map<String, GroupSync.Status> groups) {
-    public static final CoordinatorStatus NONE = new CoordinatorStatus(Set.of(), Map.of(), List.of(), Map.of());
+        Map<String, GroupSync.Status> groups,
+        Map<String, List<Finding>> inSync) {
+    public static final CoordinatorStatus NONE =
+            new CoordinatorStatus(Set.of(), Map.of(), List.of(), Map.of(), Map.of());
 
     public CoordinatorStatus {
         mirrors = Set.copyOf(mirrors);
         expected = Map.copyOf(expected);
         unowned = List.copyOf(unowned);
         groups = Map.copyOf(groups);
+        inSync = Map.copyOf(inSync);
     }
 }

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.requests.OldRequests;
 import io.kmirrord.daemon.coordinator.watch.Watchdog;
 import io.kmirrord.daemon.sync.groups.GroupSync;
+import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -210,7 +211,11 @@ public final class MirrorCoordinator implements AutoCloseable {
 
     private void report() {
         Map<String, GroupSync.Status> groups = new HashMap<>();
-        leases.forEach((mirror, lease) -> groups.put(mirror, lease.groups()));
-        status = new CoordinatorStatus(leases.keySet(), watchdog.expected(), watchdog.unowned(), groups);
+        Map<String, List<Finding>> inSync = new HashMap<>();
+        leases.forEach((mirror, lease) -> {
+            groups.put(mirror, lease.groups());
+            inSync.put(mirror, lease.inSync());
+        });
+        status = new CoordinatorStatus(leases.keySet(), watchdog.expected(), watchdog.unowned(), groups, inSync);
     }
 }

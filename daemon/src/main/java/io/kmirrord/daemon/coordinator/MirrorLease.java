@@ -13,6 +13,7 @@ import io.kmirrord.daemon.coordinator.requests.SyncNowJob;
 import io.kmirrord.daemon.coordinator.topics.Claims;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
 import io.kmirrord.daemon.coordinator.topics.StartJob;
+import io.kmirrord.daemon.coordinator.watch.InSyncCheck;
 import io.kmirrord.daemon.coordinator.watch.LineageWatch;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
@@ -25,6 +26,7 @@ import io.kmirrord.daemon.sync.acls.AclSync;
 import io.kmirrord.daemon.sync.configs.ConfigSync;
 import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.Coordinator;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -61,6 +63,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private final GroupSync groups;
     private final GroupSync shares;
     private final AclSync acls;
+    private final InSyncCheck inSync;
     private final Map<String, Rounds> rounds;
     private final long startedNanos = System.nanoTime();
     /** Confined to the thread of questions. */
@@ -119,6 +122,8 @@ final class MirrorLease implements Coordinator, AutoCloseable {
                 new PeriodicCheck<>(calls, SourceWrites.SUBJECT, new SourceWrites(calls)))) {
             topics.after(FIRST, regular("check of " + check.subject(), check::run));
         }
+        inSync = new InSyncCheck(calls);
+        topics.after(FIRST, regular("check of in-sync replicas", inSync::run));
         rounds.forEach((subject, sync) -> syncs.after(FIRST, regular("sync of " + subject, sync::next)));
     }
 
@@ -229,6 +234,11 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         rounds.forEach((subject, sync) -> last.put(subject, sync.lastSuccess()));
         return new Coordinated(
                 Duration.ofNanos(System.nanoTime() - startedNanos).toMillis(), last);
+    }
+
+    /** Returns the findings about the ISR of the mirror partitions. */
+    List<Finding> inSync() {
+        return inSync.findings();
     }
 
     /** Progress of the syncs of group offsets. */

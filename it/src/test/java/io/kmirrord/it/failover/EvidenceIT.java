@@ -9,6 +9,7 @@ import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicSettings;
+import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
@@ -96,10 +97,9 @@ final class EvidenceIT {
         assertThat(plan.at("/total/records").asLong(-1)).isEqualTo(offsets);
     }
 
-    private static void awaitFinding(String code, String reason) {
-        String series = "kmirrord_findings{code=\"" + code + "\",mirror=\"" + MIRROR + "\",reason=\"" + reason + "\"}";
-        assertThat(Poll.until(SOON, () -> Metrics.sum(fixture.daemons().byNode().values(), series) == 1))
-                .as(series)
+    private static void awaitFinding(FindingCode code, String reason) {
+        assertThat(Poll.until(SOON, () -> Metrics.findings(fixture, code, reason) == 1))
+                .as("one finding %s %s", code, reason)
                 .isTrue();
     }
 
@@ -118,7 +118,7 @@ final class EvidenceIT {
         assertExactLoss(5_000);
         assertThat(out("plan failover " + MIRROR)).doesNotContain("saw no writes");
         assertThat(out("describe " + MIRROR)).contains("needs attention", "1 of 2 partitions PAUSED");
-        awaitFinding("PAUSED", "");
+        awaitFinding(FindingCode.PAUSED, "");
         out("resume " + MIRROR + " --topics " + ORDERS.topic());
         await("describe " + MIRROR, "is healthy");
     }
@@ -140,7 +140,7 @@ final class EvidenceIT {
         assertExactLoss(333);
         assertThat(await("list", NEW.topic())).doesNotContain("no response from the source");
         assertThat(out("describe " + MIRROR)).contains("needs attention", "EXISTS_AT_DESTINATION");
-        awaitFinding("TOPIC_MISSING", "EXISTS_AT_DESTINATION");
+        awaitFinding(FindingCode.TOPIC_MISSING, "EXISTS_AT_DESTINATION");
     }
 
     @Test
@@ -152,6 +152,7 @@ final class EvidenceIT {
         int leader = fixture.destinationLeader(ORDERS).id();
         fixture.destination().node(leader == 3 ? 2 : 3).stop();
         await("plan failover " + MIRROR, "has fewer in-sync replicas than min.insync.replicas: " + IDLE);
+        awaitFinding(FindingCode.UNDER_MIN_ISR, "");
     }
 
     @Test

@@ -5,10 +5,12 @@ import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.it.fixture.Equality;
+import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.Versions;
@@ -97,6 +99,8 @@ class RecreatedTopicIT {
         // One that is as long as the copy, to the offset, shows itself with its next record.
         Records.write(fixture.source(), topic, 1, 1);
         fixture.mirrors().awaitFailed(fixture.mirror(), topic, 1, FailureCode.SOURCE_TOPIC_RECREATED, SOON);
+        assertThat(Poll.until(SOON, () -> Metrics.findings(fixture, FindingCode.PARTITION_FAILED, "") == 1))
+                .isTrue();
         assertThat(fixture.destinationOffsets().of(List.of(topic)).values())
                 .singleElement()
                 .satisfies(offsets -> {

@@ -12,6 +12,7 @@ import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicSettings;
+import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.compare.LogBatch;
@@ -175,6 +176,8 @@ class VerifyIT {
             assertThat(Metrics.sum(
                             fixture.daemons().byNode().values(),
                             "kmirrord_copy_differences{mirror=\"" + fixture.mirror() + "\"}"))
+                    .isEqualTo(1);
+            assertThat(Metrics.findings(fixture, FindingCode.REPLICA_DIFFERS, ""))
                     .isEqualTo(1);
             flip(follower, 3, RECORD_AT);
             isEqual(verify(NOT_COMPACTED));

@@ -214,6 +214,7 @@ final class DashboardsAndAlertsIT {
         await("max_over_time(kmirrord_mirror_lag_max_seconds[15s]) < 5");
         line.halfOpen(Set.of(Direction.values()));
         await("max(kmirrord_source_away_seconds) > 20");
+        await(alerts().getOrDefault("KmirrordSourceAway", "no such alert"));
         line.heal();
         await("max_over_time(kmirrord_mirror_lag_max_seconds[30s]) < 5");
 

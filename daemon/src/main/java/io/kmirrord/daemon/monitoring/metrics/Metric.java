@@ -24,7 +24,7 @@ public enum Metric {
             Kind.GAUGE,
             "kmirrord_findings",
             "Partitions, topics or other items that keep a mirror from being healthy, by finding; each daemon publishes"
-                    + " those of the partitions that it leads, and the coordinator those of discovery and the syncs",
+                    + " those of the partitions that it leads, and the coordinator those of discovery, the syncs and the ISR",
             "mirror",
             "code",
             "reason"),
