@@ -31,7 +31,7 @@ public enum CliError {
     NO_BOOTSTRAP(
             1006,
             "no destination cluster is specified",
-            "pass --bootstrap-server HOST:PORT[,HOST:PORT], or set MIRRORCTL_BOOTSTRAP_SERVER"),
+            "pass --cluster NAME or --bootstrap-server HOST:PORT[,HOST:PORT], or set MIRRORCTL_BOOTSTRAP_SERVER"),
     BAD_FILE(1007, "cannot use file %s: %s", "check the path and the contents of the file, then retry"),
     BAD_ASSIGNMENT(1008, "invalid setting '%s'; accepted: key=value", "retry with --set KEY=VALUE"),
     CONTRADICTION(1009, "%s and %s cannot be used together", "remove one of them and retry"),
@@ -58,6 +58,10 @@ public enum CliError {
             1016,
             "invalid time '%s'; accepted: a past time with a time zone, such as %s",
             "retry with a time in that format, or with earliest or latest"),
+    UNKNOWN_CLUSTER(
+            1017,
+            "cluster '%s' is not defined in %s: %s",
+            "add the line {1:NAME}.bootstrap.servers=HOST:PORT to that file"),
 
     UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
     MIRROR_EXISTS(

@@ -23,6 +23,13 @@ public final class ClusterOptions {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
 
     @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "A cluster of ~/.config/kmirrord/clusters.properties, or of the file $"
+                    + NamedCluster.FILE_VARIABLE + "; replaces --bootstrap-server and its variables.")
+    private Optional<String> cluster = Optional.empty();
+
+    @Option(
             names = "--bootstrap-server",
             paramLabel = "H:P[,H:P]",
             description = "Bootstrap servers of the destination cluster; default $" + BOOTSTRAP_VARIABLE + ".")
@@ -53,9 +60,13 @@ public final class ClusterOptions {
             description = "Output format: table, json or yaml; default table. Progress is written to stderr.")
     private Optional<OutputFormat> output = Optional.empty();
 
+    /** The definition of {@link #cluster}, once it has been read. */
+    private Optional<NamedCluster> named = Optional.empty();
+
     /** Returns the options that were given here, as they are written. */
     public List<String> given() {
         return Stream.of(
+                        cluster.map(value -> "--cluster"),
                         bootstrap.map(value -> "--bootstrap-server"),
                         commandConfig.map(value -> "--command-config"),
                         stateTopic.map(value -> "--state-topic"),
@@ -68,12 +79,48 @@ public final class ClusterOptions {
     /** Returns these options, with the other options where something is not given here. */
     ClusterOptions or(ClusterOptions other) {
         var merged = new ClusterOptions();
+        merged.cluster = cluster.or(() -> other.cluster);
         merged.bootstrap = bootstrap.or(() -> other.bootstrap);
         merged.commandConfig = commandConfig.or(() -> other.commandConfig);
         merged.stateTopic = stateTopic.or(() -> other.stateTopic);
         merged.progressTopic = progressTopic.or(() -> other.progressTopic);
         merged.output = output.or(() -> other.output);
         return merged;
+    }
+
+    /**
+     * Returns these options, completed from the definition of {@code --cluster}.
+     *
+     * @throws CliException CONTRADICTION, and those of {@link NamedCluster#read}
+     */
+    ClusterOptions resolved(Map<String, String> environment) {
+        if (cluster.isEmpty()) {
+            return this;
+        }
+        if (bootstrap.isPresent()) {
+            throw CliError.CONTRADICTION.with("--cluster", "--bootstrap-server");
+        }
+        ClusterOptions defined = of(NamedCluster.read(cluster.get(), environment));
+        ClusterOptions merged = or(defined);
+        merged.named = defined.named;
+        return merged;
+    }
+
+    /** Returns the options that connect to a named cluster. */
+    static ClusterOptions of(NamedCluster definition) {
+        ClusterOptions options = new ClusterOptions();
+        options.cluster = Optional.of(definition.name());
+        options.named = Optional.of(definition);
+        options.bootstrap = Optional.of(definition.bootstrap());
+        options.commandConfig = definition.commandConfig();
+        options.stateTopic = definition.stateTopic();
+        options.progressTopic = definition.progressTopic();
+        return options;
+    }
+
+    /** Returns the value of {@code --cluster}. */
+    Optional<String> cluster() {
+        return cluster;
     }
 
     OutputFormat output() {
@@ -88,17 +135,22 @@ public final class ClusterOptions {
     }
 
     private Optional<Path> commandConfig(Map<String, String> environment) {
+        if (cluster.isPresent()) {
+            // The variable may hold the credentials of another cluster.
+            return commandConfig;
+        }
         return commandConfig.or(() -> Optional.ofNullable(environment.get(CONFIG_VARIABLE))
                 .filter(name -> !name.isBlank())
                 .map(Path::of));
     }
 
-    /** Returns the failure, with the name of the file where its remedy speaks of {@code --command-config}. */
+    /** Returns the failure, with a remedy that names the files and the cluster that are in use. */
     CliException naming(CliException failure, Map<String, String> environment) {
-        return commandConfig(environment)
-                .filter(file -> failure.remedy().contains("--command-config"))
-                .map(file -> failure.withRemedy(failure.remedy().replace("--command-config", file.toString())))
-                .orElse(failure);
+        String remedy = commandConfig(environment)
+                .map(file -> failure.remedy().replace("--command-config", file.toString()))
+                .orElse(failure.remedy());
+        String adapted = named.map(definition -> definition.adapt(remedy)).orElse(remedy);
+        return adapted.equals(failure.remedy()) ? failure : failure.withRemedy(adapted);
     }
 
     /**

@@ -35,8 +35,12 @@ abstract class ClusterVerb implements Callable<Integer> {
     @Mixin
     private ClusterOptions after = new ClusterOptions();
 
+    /** Set when the command begins to run. */
+    private ClusterOptions options = new ClusterOptions();
+
     @Override
     public final Integer call() {
+        options = after.or(Program.of(spec).options()).resolved(context().environment());
         try {
             return run();
         } catch (CliException e) {
@@ -52,7 +56,7 @@ abstract class ClusterVerb implements Callable<Integer> {
     }
 
     final ClusterOptions options() {
-        return after.or(Program.of(spec).options());
+        return options;
     }
 
     final OutputFormat format() {

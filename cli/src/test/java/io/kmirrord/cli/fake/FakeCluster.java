@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,6 +68,7 @@ public final class FakeCluster {
     private final InstantSource clock = () -> now;
     private @Nullable Supplier<RuntimeException> unreachable;
     private boolean createAsked;
+    private @Nullable StateTopicConfig opened;
 
     /** From now on opening the destination fails so. */
     public void failOpening(Supplier<RuntimeException> failure) {
@@ -86,6 +88,11 @@ public final class FakeCluster {
     /** Returns whether a command was ready to create the state topic. */
     public boolean createAsked() {
         return createAsked;
+    }
+
+    /** Returns the settings of the last connection. */
+    public StateTopicConfig opened() {
+        return Objects.requireNonNull(opened);
     }
 
     /** Output of a command line. */
@@ -128,6 +135,7 @@ public final class FakeCluster {
         @Override
         public Destination openReadable(StateTopicConfig config, Clock clock) {
             reach();
+            opened = config;
             return new Destination(state, state, new Progress(), new Topics(), config, clock);
         }
 
