@@ -71,8 +71,13 @@ final class Examples {
                     "plan promote", "Check whether the mirror is ready for a planned switchover", "plan promote west"),
             new Example(
                     "plan failback",
-                    "Preview mirroring from east back into the former source, west",
-                    "plan failback east --bootstrap-server west-1:9092"),
+                    "Preview making west a mirror of east, which took over",
+                    "plan failback west --cluster east"),
+            new Example("failback", "Preview it", "plan failback west --cluster east"),
+            new Example(
+                    "failback",
+                    "Make west a mirror of east, and salvage the 12 records that only west has",
+                    "failback west --cluster east --confirm-loss 12"),
             new Example("failover", "Estimate the data loss first", "plan failover west"),
             new Example("failover", "Fail over", "failover west"),
             new Example(

@@ -108,6 +108,16 @@ final class AdminTopics implements TopicLookup {
     }
 
     @Override
+    public Map<TopicPartition, LogOffsets> offsets(Map<TopicPartition, Long> sinceMs) {
+        return LogOffsets.read(admin, sinceMs);
+    }
+
+    @Override
+    public String clusterId() {
+        return CommandWaits.await(admin.describeCluster().clusterId(), limit, "reading the cluster id");
+    }
+
+    @Override
     public Map<String, Integer> minInSync(Collection<String> topics) {
         return MinInSync.read(admin, topics);
     }

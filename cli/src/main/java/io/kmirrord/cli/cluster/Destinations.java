@@ -20,4 +20,11 @@ public interface Destinations {
      * Destination#unreadable}.
      */
     Destination openReadable(StateTopicConfig config, Clock clock);
+
+    /**
+     * Returns a client for a cluster that need not have a state topic. Connects on first use; the caller closes it.
+     *
+     * @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG
+     */
+    TopicLookup topics(StateTopicConfig config);
 }

@@ -33,6 +33,11 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
         return open(() -> StateClients.openReadable(config), config, clock);
     }
 
+    @Override
+    public TopicLookup topics(StateTopicConfig config) {
+        return new AdminTopics(config);
+    }
+
     private Destination open(Supplier<CompletableFuture<StateTopic>> open, StateTopicConfig config, Clock clock) {
         var opened = new ArrayDeque<AutoCloseable>();
         try {

@@ -40,6 +40,20 @@ public interface TopicLookup extends AutoCloseable {
     /** Returns high watermarks. Partitions whose leader does not respond are left out. Blocks for some seconds at most. */
     Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions);
 
+    /**
+     * Returns the offsets of partitions. Those whose leader does not respond are left out. Blocks for some seconds at most.
+     *
+     * @param sinceMs the timestamp to look up in each partition
+     */
+    Map<TopicPartition, LogOffsets> offsets(Map<TopicPartition, Long> sinceMs);
+
+    /**
+     * Returns the cluster id. Blocks.
+     *
+     * @throws io.kmirrord.cli.io.CliException UNREACHABLE
+     */
+    String clusterId();
+
     /** Returns {@code min.insync.replicas} by topic. Topics whose configs cannot be read are left out. Blocks for some seconds at most. */
     Map<String, Integer> minInSync(Collection<String> topics);
 

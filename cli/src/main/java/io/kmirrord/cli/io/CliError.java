@@ -62,6 +62,10 @@ public enum CliError {
             1017,
             "cluster '%s' is not defined in %s: %s",
             "add the line {1:NAME}.bootstrap.servers=HOST:PORT to that file"),
+    NO_PEER(
+            1018,
+            "the failback of mirror '%s' needs two named clusters: %s",
+            "pass --cluster NAME and --peer NAME; docs/mirrorctl.md explains how to define them"),
 
     UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
     MIRROR_EXISTS(
@@ -144,6 +148,14 @@ public enum CliError {
             "write the address as bootstrap.servers to /etc/kmirrord/sources/NAME.properties on the host of every node, then"
                     + " retry with the profile NAME as the source. For a trial, set sources.unlisted.allowed=true on every"
                     + " daemon and restart it"),
+    NO_FAILBACK(
+            2028,
+            "cannot fail back mirror '%s', and nothing was changed: %s",
+            "resolve the reported cause, then run `mirrorctl plan failback {1:MIRROR}` with the same clusters"),
+    FAILBACK_UNCONFIRMED(
+            2029,
+            "the failback of mirror '%s' needs confirmation, and nothing was changed: it would %s%s",
+            "if the applications use the cluster that took over, retry with the options that the message names"),
 
     NOT_AUTHORIZED(
             3001,
@@ -171,6 +183,10 @@ public enum CliError {
             4003,
             "cannot read the state of mirror '%s': partition %s of topic %s has no leader",
             "start a broker with a replica of that partition; `kafka-topics.sh --describe --topic {3:TOPIC}` lists the replicas"),
+    OFFSETS_UNKNOWN(
+            4004,
+            "cannot read the offsets of these partitions on cluster '%s', so nothing was changed: %s",
+            "start the brokers of that cluster until every partition has a leader, then retry"),
 
     OUT_OF_TIME(
             5001,

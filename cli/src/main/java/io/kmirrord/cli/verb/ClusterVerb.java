@@ -64,7 +64,11 @@ abstract class ClusterVerb implements Callable<Integer> {
     }
 
     final Destination open(boolean create) {
-        var config = options().destination(context().environment());
+        return open(options(), create);
+    }
+
+    final Destination open(ClusterOptions cluster, boolean create) {
+        var config = cluster.destination(context().environment());
         var destination =
                 context().destinations().open(config, create, context().clock());
         noteIdleDaemons(destination);

@@ -37,6 +37,12 @@ final class Confirmation {
                 "unknown (it has never responded)");
         String effect = name + " " + mirror + " " + what + System.lineSeparator() + "source: cluster " + source
                 + "; destination: cluster " + destination.clusterId();
+        prompt(verb, name, effect);
+    }
+
+    /** As {@link #ask}, with the whole text of the effect and regardless of {@code --yes}. */
+    static void prompt(MirrorVerb verb, String name, String effect) {
+        String mirror = verb.mirror;
         Optional<String> typed =
                 verb.context().terminal().ask(effect + System.lineSeparator() + "Type the mirror's name to continue: ");
         if (typed.isEmpty()) {

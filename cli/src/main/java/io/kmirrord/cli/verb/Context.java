@@ -33,11 +33,6 @@ public record Context(
                 () -> UUID.randomUUID().toString());
     }
 
-    /** Returns the same with somebody else at the keyboard. */
-    public Context at(Terminal other) {
-        return new Context(console, other, environment, destinations, operator, clock, ids);
-    }
-
     Stamp stamp() {
         return new Stamp(ids.get(), clock.millis(), operator);
     }

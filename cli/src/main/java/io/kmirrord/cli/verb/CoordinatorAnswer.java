@@ -20,7 +20,7 @@ import java.util.function.Function;
  * @param unanswered what is written if no answer comes, from the message to the operator
  */
 record CoordinatorAnswer(
-        MirrorVerb verb, String name, Function<String, List<StateRecord>> unanswered, Duration timeout) {
+        ClusterVerb verb, String name, Function<String, List<StateRecord>> unanswered, Duration timeout) {
 
     /**
      * Waits for the answer to a request.
@@ -30,18 +30,17 @@ record CoordinatorAnswer(
      * @throws CliException NO_ANSWER or SOURCE_UNREACHABLE, which it does
      */
     RecordValue.Outcome await(Destination destination, Waiter waiter, RecordKey.Request request, long expiresMs) {
-        verb.note(name + " " + verb.mirror + ": waiting for the mirror's coordinator");
+        verb.note(name + " " + request.mirror() + ": waiting for the mirror's coordinator");
         var answered = waiter.outcome(request);
         if (answered.isEmpty()) {
-            var failure = noAnswer(destination, expiresMs);
+            var failure = noAnswer(destination, request.mirror(), expiresMs);
             throw destination.failed(failure, unanswered.apply(failure.detail()));
         }
         destination.write(List.of(new StateRecord(request, null)));
         return answered.get();
     }
 
-    private CliException noAnswer(Destination destination, long expiresMs) {
-        var mirror = verb.mirror;
+    private CliException noAnswer(Destination destination, String mirror, long expiresMs) {
         var node = destination.coordinatorNode(mirror);
         var problem = node == DestinationTopic.NO_LEADER
                 ? "the mirror's partition of the state topic has no leader"

@@ -62,7 +62,7 @@ public final class Verbs {
                 .addSubcommand(new CommandLine(new Plan())
                         .addSubcommand(PlanCommand.line(DesiredStateVerb.FAILOVER))
                         .addSubcommand(PlanCommand.line(DesiredStateVerb.PROMOTE))
-                        .addSubcommand(StartCommand.failback())
+                        .addSubcommand(PlanFailbackCommand.line())
                         .addSubcommand(new CommandLine.HelpCommand()))
                 .addSubcommand(new CheckCommand())
                 .addSubcommand(new DiffCommand())
@@ -71,9 +71,11 @@ public final class Verbs {
                 .addSubcommand(new ApplyCommand())
                 .addSubcommand(new ExportCommand())
                 .addSubcommand(new MigrateMm2Command())
-                .addSubcommand(new StartCommand(false));
+                .addSubcommand(new StartCommand());
         addDesiredStates(root);
-        root.addSubcommand(new PromoteCommand()).addSubcommand(new SyncCommand());
+        root.addSubcommand(new PromoteCommand())
+                .addSubcommand(new FailbackCommand())
+                .addSubcommand(new SyncCommand());
         return root.addSubcommand(new CommandLine(new Salvage())
                         .addSubcommand(new SalvageListCommand())
                         .addSubcommand(new SalvageShowCommand())

@@ -5,6 +5,7 @@ import io.kmirrord.cli.Mirrorctl;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.cluster.Destinations;
+import io.kmirrord.cli.cluster.LogOffsets;
 import io.kmirrord.cli.cluster.TopicLookup;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Console;
@@ -56,6 +57,8 @@ public final class FakeCluster {
 
     /** High watermarks; a partition without one does not respond. */
     public final Map<TopicPartition, Long> ends = new HashMap<>();
+    /** A partition without offsets does not respond. */
+    public final Map<TopicPartition, LogOffsets> offsets = new HashMap<>();
     /** The topics whose configs can be read. */
     public final Map<String, Integer> minInSync = new HashMap<>();
     /** That are up. */
@@ -68,6 +71,8 @@ public final class FakeCluster {
     private final InstantSource clock = () -> now;
     private @Nullable Supplier<RuntimeException> unreachable;
     private boolean createAsked;
+    private boolean stateTopicMissing;
+    private final Map<Object, FakeCluster> others = new HashMap<>();
     private @Nullable StateTopicConfig opened;
 
     /** From now on opening the destination fails so. */
@@ -88,6 +93,24 @@ public final class FakeCluster {
     /** Returns whether a command was ready to create the state topic. */
     public boolean createAsked() {
         return createAsked;
+    }
+
+    /** Lets the commands of this cluster reach another one at an address. */
+    public void connectTo(String bootstrap, FakeCluster other) {
+        others.put(bootstrap, other);
+    }
+
+    /** From now on, there is no state topic until a command creates it. */
+    public void removeStateTopic() {
+        stateTopicMissing = true;
+    }
+
+    public void restoreStateTopic() {
+        stateTopicMissing = false;
+    }
+
+    private FakeCluster at(StateTopicConfig config) {
+        return others.getOrDefault(config.clientProperties().get("bootstrap.servers"), this);
     }
 
     /** Returns the settings of the last connection. */
@@ -125,7 +148,14 @@ public final class FakeCluster {
     private final class Opener implements Destinations {
         @Override
         public Destination open(StateTopicConfig config, boolean create, Clock clock) {
+            if (others.containsValue(at(config))) {
+                return at(config).new Opener().open(config, create, clock);
+            }
             createAsked |= create;
+            stateTopicMissing &= !create;
+            if (stateTopicMissing) {
+                throw CliError.STATE_TOPIC_MISSING.with(config.stateTopic());
+            }
             if (!state.unreadable().isEmpty()) {
                 throw CliError.UNREACHABLE.with("partitions " + state.unreadable() + " have no leader");
             }
@@ -137,6 +167,11 @@ public final class FakeCluster {
             reach();
             opened = config;
             return new Destination(state, state, new Progress(), new Topics(), config, clock);
+        }
+
+        @Override
+        public TopicLookup topics(StateTopicConfig config) {
+            return at(config).new Topics();
         }
 
         private void reach() {
@@ -172,6 +207,18 @@ public final class FakeCluster {
             Map<TopicPartition, Long> found = new HashMap<>(ends);
             found.keySet().retainAll(partitions);
             return found;
+        }
+
+        @Override
+        public Map<TopicPartition, LogOffsets> offsets(Map<TopicPartition, Long> sinceMs) {
+            Map<TopicPartition, LogOffsets> found = new HashMap<>(offsets);
+            found.keySet().retainAll(sinceMs.keySet());
+            return found;
+        }
+
+        @Override
+        public String clusterId() {
+            return state.clusterId();
         }
 
         @Override

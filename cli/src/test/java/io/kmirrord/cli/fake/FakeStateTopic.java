@@ -25,6 +25,7 @@ import org.apache.kafka.common.errors.TimeoutException;
  */
 public final class FakeStateTopic implements StateTopic, StateWriter {
     private final StateView view = new StateView();
+    private String clusterId = "destination-cluster";
     private final List<StateRecord> written = new ArrayList<>();
     private final List<Listener> listeners = new ArrayList<>();
     private final Map<Integer, Integer> leaders = new TreeMap<>();
@@ -138,7 +139,11 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
 
     @Override
     public String clusterId() {
-        return "destination-cluster";
+        return clusterId;
+    }
+
+    public void clusterId(String id) {
+        clusterId = id;
     }
 
     @Override

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.failback;
+
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A topic of a mirror, in its present generation. Immutable. */
+record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
+
+    static MirrorTopic newer(MirrorTopic one, MirrorTopic two) {
+        return one.desired.generation() >= two.desired.generation() ? one : two;
+    }
+
+    String name() {
+        return desired.topic();
+    }
+
+    /** Returns whether it is meant to follow its source, now or after a resume. */
+    boolean isFollowing() {
+        return desired.state() != Desired.STOPPED;
+    }
+
+    /** Returns whether every partition has completed the stop. */
+    boolean isStopped() {
+        Map<Integer, Recorded> states = states();
+        return !isFollowing()
+                && !states.isEmpty()
+                && states.values().stream()
+                        .allMatch(state ->
+                                state.state() == StateName.STOPPED && state.id().generation() == desired.generation());
+    }
+
+    /** Returns the newest recorded state of each partition. */
+    Map<Integer, Recorded> states() {
+        return mirror.statesOf(desired.topicId());
+    }
+
+    /** Returns the first offset that was not replicated before the stop; 0 if nothing is known to have been. */
+    long lmo(int partition) {
+        Position position = position(partition);
+        return position == null ? 0 : Math.max(0, position.lmo());
+    }
+
+    /**
+     * Returns whether the other cluster has not replicated this stop. Leader epochs order the stops of both clusters, which
+     * their clocks cannot.
+     *
+     * @param reverse the same topic in the other direction, null if it was never mirrored that way
+     */
+    boolean isUnseenBy(@Nullable MirrorTopic reverse) {
+        return states().entrySet().stream().anyMatch(stop -> {
+            Position seen = reverse == null ? null : reverse.position(stop.getKey());
+            return seen == null
+                    || !seen.isKnown()
+                    || seen.lme() < stop.getValue().stopEpoch();
+        });
+    }
+
+    private @Nullable Position position(int partition) {
+        Recorded state = states().get(partition);
+        return state == null ? null : state.position();
+    }
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.failback;
+
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.plan.CreatePlan;
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The mirror on the returned cluster, and the topics that it is to start. Immutable.
+ *
+ * @param create empty if the mirror exists
+ * @param includes empty if every topic is started already
+ */
+public record ReverseMirror(String name, Optional<CreatePlan> create, TopicPatterns includes, TopicPatterns excludes) {
+
+    /** Settings that describe one of the clusters, and would be wrong for the other. */
+    private static final Set<String> NOT_COPIED = Set.of(
+            SourceSettings.PROFILE, SourceSettings.BOOTSTRAP, "source.address.map", MirrorSettings.IGNORED_NODES);
+
+    /** A short retention for a standby would delete records of the former source. */
+    private static final String OVERRIDES = "topic.config.";
+
+    /**
+     * Finds the mirror, or plans one with the settings of the mirror that was failed over.
+     *
+     * @param source the active cluster for the returned cluster's daemons: a profile or addresses
+     * @throws CliException NO_FAILBACK if the topics belong to several mirrors, MIRROR_EXISTS if the name is taken
+     */
+    public static ReverseMirror of(Direction direction, String source) {
+        Side active = direction.active();
+        Side returned = direction.returned();
+        Map<String, MirrorTopic> earlier = returned.topicsFrom(active);
+        Stream<MirrorTopic> known =
+                direction.topics().stream().map(earlier::get).filter(Objects::nonNull);
+        Optional<MirrorSnapshot> existing = single(returned, Stream.concat(known, direction.following().stream()))
+                .or(() -> returned.mirrors().stream()
+                        .filter(mirror -> active.isSourceOf(mirror) || isUnstarted(mirror, source))
+                        .filter(mirror ->
+                                mirror.topics().isEmpty() || mirror.mirror().equals(active.name()))
+                        .findFirst());
+        Optional<MirrorSnapshot> forward = single(active, direction.pending().stream());
+        TopicPatterns includes = Patterns.parse(
+                forward.map(mirror -> includes(direction, mirror, existing)).orElse(List.of()));
+        TopicPatterns excludes = Patterns.parse(
+                forward.map(mirror -> excludes(direction, mirror, includes)).orElse(List.of()));
+        if (existing.isPresent()) {
+            return new ReverseMirror(existing.get().mirror(), Optional.empty(), includes, excludes);
+        }
+        returned.mirror(active.name()).ifPresent(taken -> {
+            throw CliError.MIRROR_EXISTS.withRemedy(
+                    "create the reverse mirror under another name with `mirrorctl --cluster " + returned.name()
+                            + " create NAME --source " + source + "`, then retry",
+                    taken.mirror(),
+                    SourceSettings.name(taken.definition().config()));
+        });
+        Map<String, String> config =
+                new TreeMap<>(forward.orElseThrow().definition().config());
+        config.keySet().removeIf(key -> NOT_COPIED.contains(key) || key.startsWith(OVERRIDES));
+        config.put(SourceSettings.keyOf(source), source);
+        CreatePlan create = new CreatePlan(active.name(), config, includes, excludes);
+        return new ReverseMirror(active.name(), Optional.of(create), includes, excludes);
+    }
+
+    /** A mirror learns the id of its source at its first start. */
+    private static boolean isUnstarted(MirrorSnapshot mirror, String source) {
+        RecordValue.Mirror definition = mirror.definition();
+        return definition.sourceClusterId() == null
+                && SourceSettings.name(definition.config()).equals(source);
+    }
+
+    private static Optional<MirrorSnapshot> single(Side side, Stream<MirrorTopic> topics) {
+        Map<String, MirrorSnapshot> mirrors = new TreeMap<>();
+        topics.forEach(topic -> mirrors.put(topic.mirror().mirror(), topic.mirror()));
+        if (mirrors.size() > 1) {
+            throw CliError.NO_FAILBACK.withRemedy(
+                    "select the topics of one mirror with --topics",
+                    mirrors.keySet().iterator().next(),
+                    "on " + side.name() + ", the topics belong to several mirrors: " + Texts.some(mirrors.keySet()));
+        }
+        return mirrors.values().stream().findFirst();
+    }
+
+    /** A mirror that fails back as a whole keeps its patterns, so that new topics of the active cluster follow. */
+    private static List<String> includes(
+            Direction direction, MirrorSnapshot forward, Optional<MirrorSnapshot> existing) {
+        Set<String> covered = new HashSet<>(direction.topics());
+        covered.addAll(Direction.names(direction.following()));
+        TopicPatterns excluded = Patterns.parse(forward.definition().excludes());
+        boolean whole = forward.topics().keySet().stream()
+                .filter(direction.active().existing()::containsKey)
+                .allMatch(topic -> covered.contains(topic) || excluded.matches(topic));
+        List<String> includes = new ArrayList<>();
+        if (whole) {
+            // A name would be rejected if its topic is gone or already started.
+            forward.definition().started().stream()
+                    .filter(text -> !Names.isTopic(text))
+                    .forEach(includes::add);
+        }
+        TopicPatterns patterns = Patterns.parse(includes);
+        // The coordinator rejects a name that the reverse mirror excludes, whereas a pattern would skip it silently.
+        TopicPatterns barred = Patterns.parse(
+                existing.map(mirror -> mirror.definition().excludes()).orElse(List.of()));
+        direction.topics().stream()
+                .filter(topic -> !patterns.matches(topic) || barred.matches(topic))
+                .forEach(includes::add);
+        return includes;
+    }
+
+    /** The patterns must not reach the topics of other mirrors, whose direction was not checked. */
+    private static List<String> excludes(Direction direction, MirrorSnapshot forward, TopicPatterns includes) {
+        Set<String> own = new HashSet<>(forward.topics().keySet());
+        direction.returned().topicsFrom(direction.active()).values().stream()
+                .filter(MirrorTopic::isFollowing)
+                .forEach(topic -> own.add(topic.name()));
+        Stream<String> foreign = Stream.of(direction.active(), direction.returned())
+                .flatMap(side -> side.mirrors().stream())
+                .flatMap(mirror -> mirror.topics().keySet().stream())
+                .filter(topic -> !own.contains(topic) && includes.matches(topic));
+        return Stream.concat(forward.definition().excludes().stream(), foreign.sorted())
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.failback;
+
+import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One of the two clusters of a failback. Immutable.
+ *
+ * @param name its name in {@code clusters.properties}
+ * @param mirrors all of its mirrors; none if it has no state topic
+ * @param existing its topics, as far as a mirror of either cluster has them
+ */
+public record Side(
+        String name, String clusterId, List<MirrorSnapshot> mirrors, Map<String, DestinationTopic> existing) {
+
+    public Side {
+        mirrors = List.copyOf(mirrors);
+        existing = Map.copyOf(existing);
+    }
+
+    Optional<MirrorSnapshot> mirror(String mirror) {
+        return mirrors.stream().filter(one -> one.mirror().equals(mirror)).findFirst();
+    }
+
+    /** Returns the topics that this cluster replicates from the other one, or once did, each in its newest generation. */
+    SortedMap<String, MirrorTopic> topicsFrom(Side other) {
+        SortedMap<String, MirrorTopic> topics = new TreeMap<>();
+        for (MirrorSnapshot mirror : mirrors) {
+            if (other.isSourceOf(mirror)) {
+                mirror.topics()
+                        .forEach((name, desired) ->
+                                topics.merge(name, new MirrorTopic(mirror, desired), MirrorTopic::newer));
+            }
+        }
+        return topics;
+    }
+
+    boolean isSourceOf(MirrorSnapshot mirror) {
+        return clusterId.equals(mirror.definition().sourceClusterId());
+    }
+
+    /** Returns the number of partitions of a topic on this cluster; 0 if it is missing or another topic has its name. */
+    int partitions(MirrorTopic topic) {
+        DestinationTopic found = existing.get(topic.name());
+        return found != null && found.topicId().equals(topic.desired().topicId())
+                ? found.leaders().size()
+                : 0;
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import io.kmirrord.cli.failback.FailbackPlan;
+import io.kmirrord.cli.report.ChangeReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Options that {@code failback} and {@code plan failback} share. Filled by the parser. */
+final class FailbackOptions {
+
+    @Option(
+            names = "--peer",
+            paramLabel = "NAME",
+            description = "The other named cluster; default the one with the name of the mirror's source profile.")
+    Optional<String> peer = Optional.empty();
+
+    @Option(
+            names = "--source",
+            paramLabel = "PROFILE",
+            description =
+                    "For a new reverse mirror, the source profile of the active cluster on the returned cluster's hosts; default the active cluster's name.")
+    Optional<String> source = Optional.empty();
+
+    @Option(
+            names = "--active",
+            paramLabel = "NAME",
+            description =
+                    "The named cluster that the applications use. Required if both clusters were written after the failover.")
+    private Optional<String> active = Optional.empty();
+
+    FailbackPlan.Consent consent(long confirmedLoss) {
+        return new FailbackPlan.Consent(confirmedLoss, active);
+    }
+
+    /** Returns the report of a failback that changes nothing. */
+    static ChangeReport preview(FailbackPlan plan, FailbackPlan.Consent consent) {
+        plan.requireStandby(consent);
+        List<String> notes = new ArrayList<>(plan.notes());
+        plan.missing(consent).ifPresent(notes::add);
+        return new ChangeReport(
+                FailbackCommand.VERB,
+                plan.reverse().name(),
+                ChangeReport.Phase.DRY_RUN,
+                plan.steps(),
+                List.of(),
+                notes,
+                plan.details());
+    }
+}

@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.cluster.LogOffsets;
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.FakeCluster.Run;
+import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.Memory;
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** East has taken over the topic orders at offset 100, and west has returned with 12 records that east lacks. */
+final class FailbackCommandTest {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final int STOP_EPOCH = 1 << 20;
+
+    private final FakeCluster east = new FakeCluster();
+    private final FakeCluster west = new FakeCluster();
+
+    @TempDir
+    Path dir;
+
+    @BeforeEach
+    void failOver() throws IOException {
+        Files.writeString(dir.resolve("clusters"), "east.bootstrap.servers=e:9092\nwest.bootstrap.servers=w:9092\n");
+        east.state.clusterId("east-id");
+        west.state.clusterId("west-id");
+        east.connectTo("w:9092", west);
+        west.removeStateTopic();
+        west.state.react(FailbackCommandTest::daemons);
+        define(east, "west", "west-id", Map.of("topic.config.retention.ms", "1000", "groups.include", "app-.*"));
+        stopped(east, "west", "orders", 5, STOP_EPOCH);
+        west.topics.put("orders", Samples.facts("orders", 1));
+        west.offsets.put(ORDERS, new LogOffsets(0, 112, -1));
+        east.ends.put(ORDERS, 131L);
+    }
+
+    private static void define(FakeCluster cluster, String mirror, String sourceId, Map<String, String> settings) {
+        Map<String, String> config = new HashMap<>(settings);
+        config.put("source.profile", mirror);
+        List<String> patterns = List.of("orders.*");
+        cluster.state.seed(new StateRecord(
+                new RecordKey.Mirror(mirror, 1, "op-0"),
+                new RecordValue.Mirror(config, patterns, List.of(), patterns, sourceId, 1, false, 1)));
+    }
+
+    private static void stopped(FakeCluster cluster, String mirror, String topic, int lme, int stopEpoch) {
+        Recorded stop = new Recorded(
+                new EffectId(Samples.GENERATION, Samples.EPOCH, 9),
+                StateName.STOPPED,
+                "",
+                StateName.STOPPED,
+                Memory.beginning(null),
+                -1,
+                new Position("source", lme, 100, stopEpoch, 0),
+                stopEpoch,
+                100,
+                null,
+                0,
+                -1,
+                0);
+        cluster.state.seed(Samples.desired(mirror, topic, Desired.STOPPED), Samples.record(mirror, topic, 0, stop));
+        cluster.topics.put(topic, Samples.facts(topic, 1));
+    }
+
+    /** Passes every check, and starts orders. */
+    private static List<StateRecord> daemons(StateRecord record) {
+        if (!(record.key() instanceof RecordKey.Request key) || record.value() == null) {
+            return List.of();
+        }
+        StateRecord done = new StateRecord(
+                new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
+                new RecordValue.Outcome(true, "ok", 1, FakeCluster.NOW_MS, Map.of()));
+        if (!(record.value() instanceof DaemonRequest.StartRequest start)) {
+            return List.of(done);
+        }
+        return List.of(
+                new StateRecord(
+                        new RecordKey.MirrorTopic(key.mirror(), "orders", start.generation(), 0, key.requestId()),
+                        new RecordValue.MirrorTopic(Samples.id("orders"), Desired.MIRRORING, false, false, 1)),
+                Samples.record(
+                        key.mirror(),
+                        "orders",
+                        0,
+                        Samples.recorded(StateName.MIRRORING, start.generation(), 1, null, 0, -1)),
+                done);
+    }
+
+    private Run run(int exitCode, String line) {
+        Run run = east.runIn(
+                Map.of(NamedCluster.FILE_VARIABLE, dir.resolve("clusters").toString()), line.split(" ", -1));
+        assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
+        return run;
+    }
+
+    /** Returns the error of a command that changes neither cluster. */
+    private String rejected(int exitCode, String line) {
+        Run run = run(exitCode, line);
+        assertUnchanged();
+        return run.err();
+    }
+
+    private void assertUnchanged() {
+        assertThat(east.state.written()).isEmpty();
+        assertThat(west.state.written()).isEmpty();
+        assertThat(west.createAsked()).isFalse();
+    }
+
+    private static <T> List<T> written(FakeCluster cluster, Class<T> type) {
+        return cluster.state.written().stream()
+                .map(StateRecord::value)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    @Test
+    void thePlanIsTheSameFromBothClustersAndChangesNothing() {
+        String plan = run(ExitCode.OK, "--cluster east plan failback west").out();
+
+        assertThat(plan)
+                .contains(
+                        "would create mirror east on west",
+                        "would salvage and truncate 12 records on west that east lacks",
+                        "truncate orders-0: offsets 100 to 111",
+                        "if the applications use east, run failback with --confirm-loss 12");
+        assertThat(run(ExitCode.OK, "--cluster west failback west --peer east --dry-run")
+                        .out())
+                .isEqualTo(plan);
+        assertUnchanged();
+    }
+
+    @Test
+    void theReverseMirrorGetsThePatternsAndTheSettingsThatDoNotDescribeACluster() {
+        Run run = run(ExitCode.OK, "--cluster east failback west --confirm-loss 12");
+
+        assertThat(run.out()).contains("failback east: 1 partition is done", "pass --cluster west");
+        assertThat(east.state.written()).isEmpty();
+        assertThat(written(west, RecordValue.Mirror.class))
+                .singleElement()
+                .extracting(RecordValue.Mirror::config)
+                .isEqualTo(Map.of("source.profile", "east", "groups.include", "app-.*"));
+        assertThat(written(west, DaemonRequest.StartRequest.class))
+                .singleElement()
+                .satisfies(start -> {
+                    assertThat(start.includes()).containsExactly("orders.*");
+                    assertThat(start.confirmedLoss()).isEqualTo(12);
+                    assertThat(start.overwriteLocal()).isFalse();
+                });
+    }
+
+    @Test
+    void onlyTheExactNumberConfirmsTheTruncation() {
+        for (String option : List.of("", " --confirm-loss 11", " --confirm-loss 999999")) {
+            assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --yes" + option))
+                    .contains("KM2029", "truncate orders-0: offsets 100 to 111", "--confirm-loss 12");
+        }
+    }
+
+    @Test
+    void aDeclinedPromptChangesNothing() {
+        east.type("no");
+
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 12"))
+                .contains("make these topics read-only on west: orders");
+    }
+
+    @Test
+    void aSourceThatIsTheOnlyClusterInUseIsNeverTruncated() {
+        west.offsets.put(ORDERS, new LogOffsets(0, 112, 105));
+        east.ends.put(ORDERS, 101L);
+
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 12 --active east"))
+                .contains("west appears to be the active cluster", "drill")
+                .doesNotContain("--confirm-loss");
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east plan failback west"))
+                .doesNotContain("--confirm-loss");
+    }
+
+    @Test
+    void ifBothWereWrittenTheOperatorNamesTheActiveCluster() {
+        west.offsets.put(ORDERS, new LogOffsets(0, 112, 105));
+
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 12"))
+                .contains("both clusters were written", "--active east");
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 12 --active west"))
+                .contains("east took over at the last failover");
+        run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --active east");
+    }
+
+    @Test
+    void missingEvidenceIsNotReadAsNothingToTruncate() {
+        west.offsets.clear();
+        assertThat(rejected(ExitCode.UNREACHABLE, "--cluster east failback west"))
+                .contains("'west'", "orders-0");
+
+        west.topics.put("orders", DestinationTopic.HIDDEN);
+        assertThat(rejected(ExitCode.PERMISSION, "--cluster east failback west"))
+                .contains("DESCRIBE on orders of west");
+    }
+
+    @Test
+    void theLaterStopDecidesTheDirection() {
+        west.restoreStateTopic();
+        define(west, "east", "east-id", Map.of());
+        stopped(west, "east", "orders", STOP_EPOCH, 2 * STOP_EPOCH);
+        east.offsets.put(ORDERS, new LogOffsets(0, 107, -1));
+
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
+                .contains("active cluster: west", "truncate 7 records on east")
+                .doesNotContain("would create");
+    }
+
+    @Test
+    void stopsThatNeitherClusterHasSeenHaveNoDirection() {
+        west.restoreStateTopic();
+        define(west, "east", "east-id", Map.of());
+        stopped(west, "east", "orders", 5, 2 * STOP_EPOCH);
+
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west"))
+                .contains("east took over orders, but west took over orders");
+    }
+
+    @Test
+    void aTopicThatIsStillMirroredOrStoppingIsLeftAlone() {
+        east.state.seed(Samples.desired("west", "orders-2", Desired.MIRRORING));
+        east.topics.put("orders-2", Samples.facts("orders-2", 1));
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out()).contains("replicate orders from east");
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --topics orders-2"))
+                .contains("none of these topics is failed over: orders-2");
+
+        east.state.seed(
+                Samples.desired("west", "orders-3", Desired.STOPPED),
+                Samples.state("west", "orders-3", 0, StateName.STOPPING, 3));
+        east.topics.put("orders-3", Samples.facts("orders-3", 1));
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west"))
+                .contains("not finished stopping on east: orders-3");
+    }
+
+    @Test
+    void thePatternsDoNotReachTheTopicsOfAnotherMirror() {
+        define(east, "north", "north-id", Map.of());
+        stopped(east, "north", "orders-north", 5, STOP_EPOCH);
+
+        run(ExitCode.OK, "--cluster east failback west --confirm-loss 12");
+
+        assertThat(written(west, DaemonRequest.StartRequest.class).get(0).excludes())
+                .containsExactly("orders-north");
+    }
+
+    @Test
+    void anInterruptedFailbackUsesTheMirrorThatItCreated() {
+        west.state.lose(record -> record.value() instanceof DaemonRequest.StartRequest);
+        run(ExitCode.UNREACHABLE, "--cluster east failback west --confirm-loss 12");
+        west.state.lose(record -> false);
+
+        run(ExitCode.OK, "--cluster east failback west --confirm-loss 12");
+
+        assertThat(written(west, RecordValue.Mirror.class)).hasSize(1);
+    }
+
+    @Test
+    void bothClustersMustBeNamedAndBelongToTheMirror() {
+        west.state.clusterId("rebuilt-id");
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west"))
+                .contains("its source has the cluster id west-id, but west has rebuilt-id");
+        assertThat(rejected(ExitCode.USAGE, "--bootstrap-server e:9092 failback west"))
+                .contains("--cluster is missing");
+        assertThat(rejected(ExitCode.USAGE, "--cluster west failback west")).contains("--peer is missing");
+        assertThat(rejected(ExitCode.USAGE, "--bootstrap-server e:9092 plan failback west --peer west"))
+                .contains("--peer requires --cluster");
+        assertThat(rejected(ExitCode.USAGE, "--cluster east plan failback west --overwrite-local"))
+                .contains("cannot be used together");
+    }
+}
