@@ -5,6 +5,8 @@
 # The scrape job of the daemons must be named kmirrord. If one Prometheus watches daemons of several Kafka clusters, give the
 # targets of each cluster a label "cluster". Severity critical: page the on-call operator; warning: next working day.
 # runbook_url is a path on every host that has the package; put the address of your own copy in front if you publish one.
+#
+# A daemon that cannot use the state topic has no findings, so some rules also read the gauges of its partitions.
 groups:
   - name: kmirrord-copy
     rules:
@@ -20,7 +22,9 @@ groups:
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordbehind
 
       - alert: KmirrordSourceAway
-        expr: max by (cluster, mirror) (kmirrord_findings{code="SOURCE_UNREACHABLE"}) > 0
+        expr: >-
+          max by (cluster, mirror) (kmirrord_findings{code="SOURCE_UNREACHABLE"}) > 0
+          or max by (cluster, mirror) (kmirrord_source_away_seconds) > 0
         for: 1m
         labels:
           severity: critical
@@ -30,7 +34,9 @@ groups:
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordsourceaway
 
       - alert: KmirrordPartitionsFailed
-        expr: sum by (cluster, mirror) (kmirrord_findings{code="PARTITION_FAILED"}) > 0
+        expr: >-
+          sum by (cluster, mirror) (kmirrord_findings{code="PARTITION_FAILED"}) > 0
+          or sum by (cluster, mirror) (kmirrord_partitions{state="FAILED"}) > 0
         for: 5m
         labels:
           severity: critical
@@ -78,7 +84,9 @@ groups:
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordpartitionsnotopening
 
       - alert: KmirrordPartitionsStuck
-        expr: sum by (cluster, mirror) (kmirrord_findings{code="NOT_IN_DESIRED_STATE"}) > 0
+        expr: >-
+          sum by (cluster, mirror) (kmirrord_findings{code="NOT_IN_DESIRED_STATE"}) > 0
+          or sum by (cluster, mirror) (kmirrord_partitions{state=~"UNKNOWN|PREPARING|EPOCH_FENCING|ULE_RECOVERY|PAUSING"}) > 0
         for: 15m
         labels:
           severity: warning

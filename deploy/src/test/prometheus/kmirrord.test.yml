@@ -130,6 +130,26 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordPartitionsFailed",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
+  - name: partitions of a daemon that has no findings still fire alerts
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_source_away_seconds{mirror="west",instance="e1:9464"}'
+        values: '60+60x20'
+      - series: 'kmirrord_partitions{state="FAILED",mirror="west",instance="e1:9464"}'
+        values: '1x20'
+      - series: 'kmirrord_partitions{state="PREPARING",mirror="west",instance="e1:9464"}'
+        values: '1x20'
+      - series: 'kmirrord_partitions_expected{mirror="west",instance="e1:9464"}'
+        values: '6x20'
+    promql_expr_test:
+      - eval_time: 16m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="KmirrordSourceAway"}', value: 1}
+          - {labels: '{alertname="KmirrordPartitionsFailed"}', value: 1}
+          - {labels: '{alertname="KmirrordPartitionsStuck"}', value: 1}
+
   - name: KmirrordTopicMissing
     interval: 1m
     input_series:
