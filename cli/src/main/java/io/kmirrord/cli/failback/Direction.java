@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.GoalStatus;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** The cluster that took the selected topics over last, and the cluster that is to mirror them from it. Immutable. */
 public final class Direction {
@@ -23,7 +27,9 @@ public final class Direction {
     private final Side returned;
     private final List<MirrorTopic> pending = new ArrayList<>();
     private final List<MirrorTopic> following = new ArrayList<>();
+    private final List<PartitionResult> leftOut = new ArrayList<>();
     private final List<String> deleted = new ArrayList<>();
+    private final List<String> notFailedOver = new ArrayList<>();
 
     private Direction(Side active, Side returned, Collection<String> names) {
         this.active = active;
@@ -33,19 +39,69 @@ public final class Direction {
         for (String name : names) {
             MirrorTopic own = onActive.get(name);
             MirrorTopic reverse = onReturned.get(name);
-            if (own == null || own.isFollowing() || isExcluded(own)) {
+            if (own == null) {
                 continue;
             }
-            if (reverse != null && reverse.isFollowing()) {
-                following.add(reverse);
+            if (own.isFollowing()) {
+                notFailedOver.add(name);
+            } else if (reverse != null && reverse.isFollowing()) {
+                addStarted(reverse);
             } else if (!own.isStopped() || own.isUnseenBy(reverse)) {
-                if (active.existing().containsKey(name)) {
-                    pending.add(own);
-                } else {
-                    deleted.add(name);
-                }
+                addTakenOver(own);
             }
         }
+    }
+
+    private void addStarted(MirrorTopic reverse) {
+        following.add(reverse);
+        if (reverse.desired().state() == Desired.PAUSED) {
+            leaveOut(
+                    reverse,
+                    "paused on " + returned.name(),
+                    "run `mirrorctl --cluster " + returned.name() + " resume "
+                            + reverse.mirror().mirror() + "`");
+        }
+    }
+
+    /** One topic that the coordinator would reject must not keep the others from starting. */
+    private void addTakenOver(MirrorTopic own) {
+        DestinationTopic onActive = active.existing().get(own.name());
+        DestinationTopic onReturned = returned.existing().get(own.name());
+        if (onActive == null) {
+            deleted.add(own.name());
+        } else if (onActive.isHidden() || (onReturned != null && onReturned.isHidden())) {
+            throw CliError.NOT_AUTHORIZED.withRemedy(
+                    "grant it to the principal of that cluster's command.config, then retry",
+                    "DESCRIBE on " + own.name() + " of " + (onActive.isHidden() ? active : returned).name());
+        } else if (Patterns.parse(own.mirror().definition().excludes()).matches(own.name())) {
+            leaveOut(
+                    own,
+                    "excluded from mirror " + own.mirror().mirror(),
+                    "remove the exclusion with `mirrorctl --cluster " + active.name() + " config "
+                            + own.mirror().mirror() + " --remove-exclude`, or select the other topics with --topics");
+        } else if (onReturned != null && !onReturned.topicId().equals(onActive.topicId())) {
+            leaveOut(
+                    own,
+                    "the clusters have different topics of this name",
+                    "delete it on " + returned.name() + " if its records are not needed, then retry");
+        } else if (returned.partitions(own) > active.partitions(own)) {
+            leaveOut(
+                    own,
+                    returned.name() + " has " + returned.partitions(own) + " partitions, more than " + active.name(),
+                    "add the missing partitions on " + active.name() + ", then retry");
+        } else {
+            pending.add(own);
+        }
+    }
+
+    private void leaveOut(MirrorTopic topic, String reason, String remedy) {
+        leftOut.add(new PartitionResult(
+                topic.name(),
+                PartitionResult.WHOLE_TOPIC,
+                topic.desired().state().name(),
+                GoalStatus.FAILED,
+                reason,
+                remedy));
     }
 
     /**
@@ -56,6 +112,10 @@ public final class Direction {
      */
     public static Direction of(Side one, Side other, String mirror, TopicPatterns patterns) {
         Set<String> names = topics(one, other, mirror);
+        List<String> unmatched = patterns.unmatchedBy(names);
+        if (!unmatched.isEmpty()) {
+            throw CliError.NO_TOPIC_MATCHES.with(mirror, Texts.some(unmatched), Texts.some(names));
+        }
         names.removeIf(name -> !patterns.isEmpty() && !patterns.matches(name));
         Direction forth = new Direction(one, other, names);
         Direction back = new Direction(other, one, names);
@@ -72,12 +132,15 @@ public final class Direction {
                     forth.tookOver() + ", but " + back.tookOver());
         }
         if (!applies.test(forth) && !applies.test(back)) {
-            throw CliError.NO_FAILBACK.withRemedy(
-                    "check --topics; `mirrorctl describe " + mirror + " --all` lists the topics and their states",
-                    mirror,
-                    names.isEmpty()
-                            ? "no topic is selected"
-                            : "none of these topics is failed over: " + Texts.some(names));
+            throw Stream.concat(forth.leftOut.stream(), back.leftOut.stream())
+                    .findFirst()
+                    .map(topic -> CliError.NO_FAILBACK.withRemedy(
+                            topic.remedy(), mirror, "topic " + topic.topic() + ": " + topic.reason()))
+                    .orElseGet(() -> CliError.NO_FAILBACK.withRemedy(
+                            "check --topics; `mirrorctl describe " + mirror
+                                    + " --all` lists the topics and their states",
+                            mirror,
+                            "none of these topics is failed over: " + Texts.some(names)));
         }
         return applies.test(forth) ? forth : back;
     }
@@ -107,14 +170,10 @@ public final class Direction {
         return names;
     }
 
-    private static boolean isExcluded(MirrorTopic topic) {
-        List<String> excludes = topic.mirror().definition().excludes();
-        return !excludes.isEmpty() && Patterns.parse(excludes).matches(topic.name());
-    }
-
     private void requireStopped(String mirror) {
-        List<String> stopping =
-                names(pending.stream().filter(topic -> !topic.isStopped()).toList());
+        List<String> stopping = names(pending.stream()
+                .filter(topic -> active.partitions(topic) > 0 && !topic.isStopped())
+                .toList());
         if (!stopping.isEmpty()) {
             throw CliError.NO_FAILBACK.withRemedy(
                     "run `mirrorctl --cluster " + active.name() + " describe` to see what they wait for, or select the"
@@ -158,6 +217,7 @@ public final class Direction {
     /** Returns the goals of the topics that an earlier run started. */
     public List<Goal> started() {
         return following.stream()
+                .filter(topic -> topic.desired().state() == Desired.MIRRORING)
                 .map(topic -> Goal.standing(
                         topic.name(),
                         topic.desired().generation(),
@@ -165,12 +225,21 @@ public final class Direction {
                 .toList();
     }
 
-    /** Returns a note on the topics that no longer exist on the active cluster, null if there are none. */
-    @Nullable
-    String deletedNote() {
-        return deleted.isEmpty()
-                ? null
-                : "deleted on " + active.name() + ", and left as they are on " + returned.name() + ": "
-                        + Texts.some(deleted);
+    /** Returns the topics that were failed over and that this failback does not replicate, each with the reason. */
+    public List<PartitionResult> leftOut() {
+        return List.copyOf(leftOut);
+    }
+
+    /** Returns notes on the selected topics that need no failback. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (!deleted.isEmpty()) {
+            notes.add("deleted on " + active.name() + ", and unchanged on " + returned.name() + ": "
+                    + Texts.some(deleted));
+        }
+        if (!notFailedOver.isEmpty()) {
+            notes.add("not failed over, and still mirrored to " + active.name() + ": " + Texts.some(notFailedOver));
+        }
+        return notes;
     }
 }

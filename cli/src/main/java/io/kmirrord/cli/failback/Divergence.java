@@ -5,11 +5,15 @@ import io.kmirrord.cli.cluster.LogOffsets;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.Texts;
-import io.kmirrord.statemachine.Recorded;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -17,30 +21,40 @@ import org.apache.kafka.common.TopicPartition;
  * disaster leave the same state, so only the writes since the failover can tell them apart. Immutable.
  *
  * @param tails the partitions of the returned cluster that a failback truncates
- * @param activeIsWritten whether clients have written to the cluster that took over
+ * @param unused topics of the failovers after which no client has written to the cluster that took over
  */
-public record Divergence(List<Tail> tails, boolean activeIsWritten) {
+public record Divergence(List<Tail> tails, Set<String> unused) {
 
     /**
-     * The end of a log, from the first offset that was not replicated.
+     * The end of a log.
      *
-     * @param recent whether it may contain a record that is newer than the failover
+     * @param from the first offset that was not replicated
      */
-    record Tail(TopicPartition partition, long from, long end, boolean recent) {}
+    record Tail(TopicPartition partition, long from, LogOffsets log) {
+
+        /** Returns the first offset to truncate that retention has left. */
+        long first() {
+            return Math.max(from, log.start());
+        }
+
+        /** A replicated record with a late timestamp hides those after it, so it counts too. */
+        boolean isRecent() {
+            return log.firstSince() >= 0;
+        }
+    }
 
     public Divergence {
         tails = List.copyOf(tails);
+        unused = Set.copyOf(unused);
     }
 
     /** Returns the partitions to read on a cluster, each with the time of its failover in ms. */
     public static Map<TopicPartition, Long> partitions(Direction direction, Side side) {
         Map<TopicPartition, Long> partitions = new HashMap<>();
         for (MirrorTopic topic : direction.pending()) {
-            for (int number = 0; number < side.partitions(topic); number++) {
-                partitions.put(
-                        new TopicPartition(topic.name(), number),
-                        topic.desired().atMs());
-            }
+            side.partitionsOf(topic)
+                    .forEach(partition ->
+                            partitions.put(partition, topic.desired().atMs()));
         }
         return partitions;
     }
@@ -48,47 +62,74 @@ public record Divergence(List<Tail> tails, boolean activeIsWritten) {
     /**
      * Compares the offsets of {@link #partitions} with the positions of the failover.
      *
-     * @throws CliException OFFSETS_UNKNOWN if a partition of the returned cluster is missing
+     * @throws CliException OFFSETS_UNKNOWN if the result depends on an offset that is missing
      */
     public static Divergence of(
             Direction direction, Map<TopicPartition, Long> activeEnds, Map<TopicPartition, LogOffsets> onReturned) {
+        Side returned = direction.returned();
+        requireKnown(returned, partitions(direction, returned).keySet(), onReturned.keySet());
         List<Tail> tails = new ArrayList<>();
-        List<String> unknown = new ArrayList<>();
-        boolean written = false;
         for (MirrorTopic topic : direction.pending()) {
-            for (int number = 0; number < direction.returned().partitions(topic); number++) {
-                TopicPartition partition = new TopicPartition(topic.name(), number);
-                LogOffsets log = onReturned.get(partition);
-                long from = topic.lmo(number);
-                if (log == null) {
-                    unknown.add(partition.toString());
-                } else if (log.end() > Math.max(from, log.start())) {
-                    // A replicated record with a late timestamp hides those after it, so it counts too.
-                    tails.add(new Tail(partition, from, log.end(), log.firstSince() >= 0));
+            for (TopicPartition partition : returned.partitionsOf(topic)) {
+                Tail tail = new Tail(
+                        partition, topic.lmo(partition.partition()), Objects.requireNonNull(onReturned.get(partition)));
+                if (tail.log().end() > tail.first()) {
+                    tails.add(tail);
                 }
             }
-            for (int number = 0; number < direction.active().partitions(topic); number++) {
-                Recorded stop = topic.states().get(number);
-                long opened = stop == null ? 0 : Math.max(stop.mark(), topic.lmo(number)) + 1;
-                written |= activeEnds.getOrDefault(new TopicPartition(topic.name(), number), 0L) > opened;
+        }
+        // Each failover is judged on its own: an earlier one may have been a drill, or the stop of a topic that stayed
+        // behind.
+        Set<String> unused = new HashSet<>();
+        direction.pending().stream()
+                .collect(Collectors.groupingBy(topic -> topic.desired().atMs()))
+                .values()
+                .stream()
+                .filter(topics -> !isWritten(direction.active(), topics, activeEnds))
+                .forEach(topics -> unused.addAll(Direction.names(topics)));
+        return new Divergence(tails, unused);
+    }
+
+    private static boolean isWritten(Side active, List<MirrorTopic> topics, Map<TopicPartition, Long> ends) {
+        List<TopicPartition> all = new ArrayList<>();
+        for (MirrorTopic topic : topics) {
+            for (TopicPartition partition : active.partitionsOf(topic)) {
+                if (ends.getOrDefault(partition, 0L) > topic.openedAt(partition.partition())) {
+                    return true;
+                }
+                all.add(partition);
             }
         }
+        requireKnown(active, all, ends.keySet());
+        return false;
+    }
+
+    private static void requireKnown(Side side, Collection<TopicPartition> needed, Set<TopicPartition> known) {
+        List<String> unknown = needed.stream()
+                .filter(partition -> !known.contains(partition))
+                .map(TopicPartition::toString)
+                .toList();
         if (!unknown.isEmpty()) {
-            throw CliError.OFFSETS_UNKNOWN.with(direction.returned().name(), Texts.some(unknown));
+            throw CliError.OFFSETS_UNKNOWN.with(side.name(), Texts.some(unknown));
         }
-        return new Divergence(tails, written);
     }
 
-    /** Returns the number of offsets that a failback truncates, which includes transaction markers. */
-    public long offsets() {
-        return tails.stream().mapToLong(tail -> tail.end() - tail.from()).sum();
+    /** Returns the number of records that a failback truncates; it counts offsets, so it includes transaction markers. */
+    long records() {
+        return tails.stream().mapToLong(tail -> tail.log().end() - tail.first()).sum();
     }
 
-    /** Returns the partitions of the returned cluster that were written after the failover. */
+    /** Returns the same as the daemons count it, which includes what retention has deleted. */
+    public long written() {
+        return tails.stream().mapToLong(tail -> tail.log().end() - tail.from()).sum();
+    }
+
+    /** Returns the topics that were written on the returned cluster after their failover. */
     List<String> recent() {
         return tails.stream()
-                .filter(Tail::recent)
-                .map(tail -> tail.partition().toString())
+                .filter(Tail::isRecent)
+                .map(tail -> tail.partition().topic())
+                .distinct()
                 .toList();
     }
 }

@@ -5,11 +5,15 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.report.ChangeReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A failback, and the confirmations that it needs. Immutable.
@@ -52,12 +56,15 @@ public record FailbackPlan(String mirror, Direction direction, ReverseMirror rev
                     "--active names " + consent.active().get() + ", but " + active()
                             + " took over at the last failover");
         }
-        if (!divergence.recent().isEmpty() && !divergence.activeIsWritten()) {
+        List<String> inUse = divergence.recent().stream()
+                .filter(divergence.unused()::contains)
+                .toList();
+        if (!inUse.isEmpty()) {
             throw CliError.NO_FAILBACK.withRemedy(
-                    remedy,
+                    remedy + ". To leave these topics on " + returned() + ", select the others with --topics",
                     mirror,
-                    returned() + " appears to be the active cluster: since the failover, clients have written to it ("
-                            + Texts.some(divergence.recent()) + "), and no write was found on " + active());
+                    returned() + " appears to be the active cluster of " + Texts.some(inUse)
+                            + ": since their failover, clients have written to it, and not to " + active());
         }
     }
 
@@ -65,19 +72,20 @@ public record FailbackPlan(String mirror, Direction direction, ReverseMirror rev
      * Returns what the operator still has to confirm, as advice; empty if nothing is missing. The number must match exactly,
      * so that a cluster whose producers are running is not truncated with a number from an earlier plan.
      */
-    public Optional<String> missing(Consent consent) {
+    private Optional<String> missing(Consent consent) {
         List<String> flags = new ArrayList<>();
-        boolean bothWritten = !divergence.recent().isEmpty() && consent.active().isEmpty();
-        if (bothWritten) {
+        String condition = "if the applications use " + active() + ", ";
+        if (consent.active().isEmpty()
+                && !(divergence.recent().isEmpty() && divergence.unused().isEmpty())) {
             flags.add("--active " + active());
+            String doubt = divergence.recent().isEmpty()
+                    ? "no client has written to " + Texts.some(divergence.unused()) + " since the failover"
+                    : "both clusters were written after the failover; stop the producers on " + returned();
+            condition = doubt + ". Only if the applications use " + active() + ", and the failover was not a drill, ";
         }
-        if (divergence.offsets() > 0 && consent.loss() != divergence.offsets()) {
-            flags.add("--confirm-loss " + divergence.offsets());
+        if (divergence.records() > 0 && consent.loss() != divergence.records()) {
+            flags.add("--confirm-loss " + divergence.records());
         }
-        String condition = bothWritten
-                ? "both clusters were written after the failover. Stop the producers on " + returned()
-                        + ". Only if the applications use " + active() + ", and the failover was not a drill, "
-                : "if the applications use " + active() + ", ";
         return flags.isEmpty()
                 ? Optional.empty()
                 : Optional.of(condition + "run failback with " + String.join(" ", flags));
@@ -93,7 +101,7 @@ public record FailbackPlan(String mirror, Direction direction, ReverseMirror rev
         if (missing.isPresent()) {
             StringBuilder lines = new StringBuilder();
             tails().forEach((key, text) -> lines.append(System.lineSeparator() + "  " + key + ": " + text));
-            throw CliError.FAILBACK_UNCONFIRMED.withRemedy(missing.get(), mirror, truncation(), lines);
+            throw CliError.FAILBACK_UNCONFIRMED.withRemedy(missing.get(), mirror, String.join("; ", steps()), lines);
         }
     }
 
@@ -103,7 +111,7 @@ public record FailbackPlan(String mirror, Direction direction, ReverseMirror rev
         reverse.create().ifPresent(create -> steps.add("create mirror " + create.mirror() + " on " + returned()));
         if (!direction.topics().isEmpty()) {
             steps.add("make these topics read-only on " + returned() + ": " + Texts.some(direction.topics()));
-            if (divergence.offsets() > 0) {
+            if (divergence.records() > 0) {
                 steps.add(truncation());
             }
             steps.add(
@@ -113,20 +121,18 @@ public record FailbackPlan(String mirror, Direction direction, ReverseMirror rev
     }
 
     private String truncation() {
-        return "salvage and truncate " + Plural.of(divergence.offsets(), "record") + " on " + returned() + " that "
+        return "salvage and truncate " + Plural.of(divergence.records(), "record") + " on " + returned() + " that "
                 + active() + " lacks";
     }
 
-    /** Returns the clusters' roles, for a report. */
-    public Map<String, String> roles() {
+    private Map<String, String> roles() {
         return Map.of("active cluster", active(), "returned cluster", returned());
     }
 
-    /** Returns the roles and the records to truncate, for a preview. */
-    public Map<String, String> details() {
+    private Map<String, String> details() {
         Map<String, String> details = tails();
         details.putAll(roles());
-        details.put("records to truncate", Long.toString(divergence.offsets()));
+        details.put("records to truncate", Long.toString(divergence.records()));
         return details;
     }
 
@@ -136,8 +142,9 @@ public record FailbackPlan(String mirror, Direction direction, ReverseMirror rev
                 .limit(MOST_PARTITIONS)
                 .forEach(tail -> tails.put(
                         "truncate " + tail.partition(),
-                        "offsets " + tail.from() + " to " + (tail.end() - 1)
-                                + (tail.recent() ? ", written after the failover" : "")));
+                        "offsets " + tail.first() + " to " + (tail.log().end() - 1)
+                                + (tail.first() == tail.log().start() ? ", the whole log" : "")
+                                + (tail.isRecent() ? ", written after the failover" : "")));
         int others = divergence.tails().size() - MOST_PARTITIONS;
         if (others > 0) {
             tails.put("truncate also", Plural.of(others, "other partition"));
@@ -145,12 +152,34 @@ public record FailbackPlan(String mirror, Direction direction, ReverseMirror rev
         return tails;
     }
 
-    /** Returns what the operator should know about the result. */
-    public List<String> notes() {
+    /** Adds the roles, the notes and the topics that are left out to the report of the start. */
+    public ChangeReport review(ChangeReport report) {
+        List<PartitionResult> results = new ArrayList<>(report.partitions());
+        Set<String> reported = results.stream().map(PartitionResult::topic).collect(Collectors.toSet());
+        direction.leftOut().stream()
+                .filter(topic -> !reported.contains(topic.topic()))
+                .forEach(results::add);
+        return report.with(notes(), roles()).withPartitions(results);
+    }
+
+    /** Returns the report of a failback that changes nothing. */
+    public ChangeReport preview(Consent consent) {
+        requireStandby(consent);
+        List<String> notes = notes();
+        direction
+                .leftOut()
+                .forEach(topic ->
+                        notes.add("would leave out " + topic.topic() + ": " + topic.reason() + "; " + topic.remedy()));
+        missing(consent).ifPresent(notes::add);
+        return new ChangeReport(
+                "failback", reverse.name(), ChangeReport.Phase.DRY_RUN, steps(), List.of(), notes, details());
+    }
+
+    private List<String> notes() {
         List<String> notes = new ArrayList<>();
         notes.add("mirror " + reverse.name() + " is on " + returned() + ": pass --cluster " + returned()
                 + " to the commands that name it");
-        Optional.ofNullable(direction.deletedNote()).ifPresent(notes::add);
+        notes.addAll(direction.notes());
         return notes;
     }
 }

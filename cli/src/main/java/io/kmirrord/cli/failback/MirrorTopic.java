@@ -47,14 +47,20 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
         return position == null ? 0 : Math.max(0, position.lmo());
     }
 
+    /** Returns the offset of the first client write after the stop. */
+    long openedAt(int partition) {
+        Recorded stop = states().get(partition);
+        return stop == null ? 0 : Math.max(stop.mark(), lmo(partition)) + 1;
+    }
+
     /**
-     * Returns whether the other cluster has not replicated this stop. Leader epochs order the stops of both clusters, which
+     * Returns whether the other cluster has not replicated this stop in any partition. Leader epochs order the stops of both clusters, which
      * their clocks cannot.
      *
      * @param reverse the same topic in the other direction, null if it was never mirrored that way
      */
     boolean isUnseenBy(@Nullable MirrorTopic reverse) {
-        return states().entrySet().stream().anyMatch(stop -> {
+        return states().entrySet().stream().allMatch(stop -> {
             Position seen = reverse == null ? null : reverse.position(stop.getKey());
             return seen == null
                     || !seen.isKnown()

@@ -61,6 +61,7 @@ public record ReverseMirror(String name, Optional<CreatePlan> create, TopicPatte
         TopicPatterns excludes = Patterns.parse(
                 forward.map(mirror -> excludes(direction, mirror, includes)).orElse(List.of()));
         if (existing.isPresent()) {
+            requireNotExcluded(direction, existing.get());
             return new ReverseMirror(existing.get().mirror(), Optional.empty(), includes, excludes);
         }
         returned.mirror(active.name()).ifPresent(taken -> {
@@ -102,25 +103,41 @@ public record ReverseMirror(String name, Optional<CreatePlan> create, TopicPatte
             Direction direction, MirrorSnapshot forward, Optional<MirrorSnapshot> existing) {
         Set<String> covered = new HashSet<>(direction.topics());
         covered.addAll(Direction.names(direction.following()));
+        direction.leftOut().forEach(topic -> covered.add(topic.topic()));
         TopicPatterns excluded = Patterns.parse(forward.definition().excludes());
         boolean whole = forward.topics().keySet().stream()
                 .filter(direction.active().existing()::containsKey)
                 .allMatch(topic -> covered.contains(topic) || excluded.matches(topic));
         List<String> includes = new ArrayList<>();
         if (whole) {
-            // A name would be rejected if its topic is gone or already started.
-            forward.definition().started().stream()
+            // A start replaces the patterns of a stopped mirror. A name would be rejected if its topic is gone or
+            // started.
+            Stream.concat(Stream.of(forward), existing.stream())
+                    .flatMap(mirror -> mirror.definition().started().stream())
                     .filter(text -> !Names.isTopic(text))
+                    .distinct()
                     .forEach(includes::add);
         }
         TopicPatterns patterns = Patterns.parse(includes);
-        // The coordinator rejects a name that the reverse mirror excludes, whereas a pattern would skip it silently.
-        TopicPatterns barred = Patterns.parse(
-                existing.map(mirror -> mirror.definition().excludes()).orElse(List.of()));
-        direction.topics().stream()
-                .filter(topic -> !patterns.matches(topic) || barred.matches(topic))
-                .forEach(includes::add);
+        direction.topics().stream().filter(topic -> !patterns.matches(topic)).forEach(includes::add);
         return includes;
+    }
+
+    /** A start by pattern would skip an excluded topic silently. */
+    private static void requireNotExcluded(Direction direction, MirrorSnapshot reverse) {
+        for (String exclude : reverse.definition().excludes()) {
+            List<String> topics = direction.topics().stream()
+                    .filter(Patterns.parse(List.of(exclude))::matches)
+                    .toList();
+            if (!topics.isEmpty()) {
+                String cluster = direction.returned().name();
+                throw CliError.NO_FAILBACK.withRemedy(
+                        "run `mirrorctl --cluster " + cluster + " config " + reverse.mirror() + " --remove-exclude '"
+                                + exclude + "'`, then retry",
+                        reverse.mirror(),
+                        "on " + cluster + ", it excludes " + Texts.some(topics));
+            }
+        }
     }
 
     /** The patterns must not reach the topics of other mirrors, whose direction was not checked. */

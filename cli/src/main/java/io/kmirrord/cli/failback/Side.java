@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * One of the two clusters of a failback. Immutable.
@@ -51,5 +53,11 @@ public record Side(
         return found != null && found.topicId().equals(topic.desired().topicId())
                 ? found.leaders().size()
                 : 0;
+    }
+
+    List<TopicPartition> partitionsOf(MirrorTopic topic) {
+        return IntStream.range(0, partitions(topic))
+                .mapToObj(number -> new TopicPartition(topic.name(), number))
+                .toList();
     }
 }

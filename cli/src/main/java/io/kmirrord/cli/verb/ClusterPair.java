@@ -2,7 +2,6 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.cluster.TopicLookup;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.Direction;
@@ -12,7 +11,6 @@ import io.kmirrord.cli.failback.ReverseMirror;
 import io.kmirrord.cli.failback.Side;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
@@ -69,8 +67,6 @@ final class ClusterPair {
                 Direction.of(side(here, mirrorsHere, topics), side(peer, mirrorsThere, topics), verb.mirror, patterns);
         Side active = direction.active();
         Side returned = direction.returned();
-        requireVisible(active, direction.topics());
-        requireVisible(returned, direction.topics());
         Divergence divergence = Divergence.of(
                 direction,
                 look(
@@ -117,18 +113,6 @@ final class ClusterPair {
                         options.cluster().orElseThrow(), lookup.clusterId(), mirrors, lookup.describe(topics)));
     }
 
-    /** A topic that cannot be described would look like one with nothing to truncate. */
-    private void requireVisible(Side side, List<String> topics) {
-        List<String> hidden = topics.stream()
-                .filter(topic -> DestinationTopic.HIDDEN.equals(side.existing().get(topic)))
-                .toList();
-        if (!hidden.isEmpty()) {
-            throw named(
-                    options(side),
-                    CliError.NOT_AUTHORIZED.with("DESCRIBE on " + Texts.some(hidden) + " of " + side.name()));
-        }
-    }
-
     private <T> T look(ClusterOptions options, Function<TopicLookup, T> question) {
         Map<String, String> environment = verb.context().environment();
         return on(options, () -> {
@@ -143,11 +127,7 @@ final class ClusterPair {
         try {
             return work.get();
         } catch (CliException e) {
-            throw named(options, e);
+            throw options.naming(e, verb.context().environment());
         }
-    }
-
-    private CliException named(ClusterOptions options, CliException failure) {
-        return options.naming(failure, verb.context().environment());
     }
 }

@@ -37,20 +37,24 @@ final class Confirmation {
                 "unknown (it has never responded)");
         String effect = name + " " + mirror + " " + what + System.lineSeparator() + "source: cluster " + source
                 + "; destination: cluster " + destination.clusterId();
-        prompt(verb, name, effect);
-    }
-
-    /** As {@link #ask}, with the whole text of the effect and regardless of {@code --yes}. */
-    static void prompt(MirrorVerb verb, String name, String effect) {
-        String mirror = verb.mirror;
-        Optional<String> typed =
-                verb.context().terminal().ask(effect + System.lineSeparator() + "Type the mirror's name to continue: ");
-        if (typed.isEmpty()) {
+        if (!prompt(verb, name, effect)) {
             verb.note(effect);
             verb.note("Warning: there is no terminal to prompt on, so " + name
                     + " proceeds without confirmation. Add --yes to confirm it explicitly in a script.");
-        } else if (!typed.get().trim().equals(mirror)) {
-            throw CliError.NOT_AGREED.with(name, mirror, "'" + typed.get().trim() + "' is not its name");
         }
+    }
+
+    /**
+     * Shows an effect and has the mirror's name typed. Returns false if there is no terminal.
+     *
+     * @throws io.kmirrord.cli.io.CliException NOT_AGREED
+     */
+    static boolean prompt(MirrorVerb verb, String name, String effect) {
+        Optional<String> typed =
+                verb.context().terminal().ask(effect + System.lineSeparator() + "Type the mirror's name to continue: ");
+        if (typed.isPresent() && !typed.get().trim().equals(verb.mirror)) {
+            throw CliError.NOT_AGREED.with(name, verb.mirror, "'" + typed.get().trim() + "' is not its name");
+        }
+        return typed.isPresent();
     }
 }

@@ -4,6 +4,7 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.failback.ReverseMirror;
+import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.CreatePlan;
 import io.kmirrord.cli.plan.Plan;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Option;
         description = {
             "Makes the returned cluster a mirror after a failover.",
             "It reads both named clusters and finds the one that took over last. On the other one, it creates the reverse mirror if necessary, makes the topics read-only, salvages and truncates the records that were never replicated, and replicates the difference.",
-            "The active cluster is only read, and the applications stay on it. If the command is interrupted, run it again. On a terminal, prompts for confirmation unless --yes is given."
+            "The active cluster is only read, and the applications stay on it. If the command is interrupted, run it again. Prompts for confirmation; a script must pass --yes."
         })
 final class FailbackCommand extends MirrorVerb {
     static final String VERB = "failback";
@@ -62,13 +63,16 @@ final class FailbackCommand extends MirrorVerb {
         FailbackPlan plan = pair.plan(patterns, clusters.source);
         FailbackPlan.Consent consent = clusters.consent(confirmedLoss);
         if (change.dryRun()) {
-            return print(FailbackOptions.preview(plan, consent));
+            return print(plan.preview(consent));
         }
         plan.requireStandby(consent);
         plan.requireConsent(consent);
         if (!plan.steps().isEmpty() && agreement.isOpen()) {
             String indent = System.lineSeparator() + "  ";
-            Confirmation.prompt(this, VERB, VERB + " " + mirror + " will" + indent + String.join(indent, plan.steps()));
+            String effect = VERB + " " + mirror + " will" + indent + String.join(indent, plan.steps());
+            if (!Confirmation.prompt(this, VERB, effect)) {
+                throw CliError.NOT_AGREED.with(VERB, mirror, "there is no terminal to prompt on");
+            }
         }
         return pair.change(plan.direction().returned(), destination -> reverse(destination, plan));
     }
@@ -79,8 +83,7 @@ final class FailbackCommand extends MirrorVerb {
             return ExitCode.REFUSED;
         }
         Stamp stamp = context().stamp();
-        Change carried = new Change(
-                this, change, VERB, reverse.name(), stamp, true, report -> report.with(plan.notes(), plan.roles()));
+        Change carried = new Change(this, change, VERB, reverse.name(), stamp, true, plan::review);
         Plan started = new Plan(List.of(), List.of(), plan.direction().started(), List.of());
         if (reverse.includes().isEmpty()) {
             return change.waits()
@@ -95,7 +98,7 @@ final class FailbackCommand extends MirrorVerb {
                 reverse.excludes(),
                 false,
                 false,
-                plan.divergence().offsets(),
+                plan.divergence().written(),
                 DaemonRequest.StartRequest.EARLIEST,
                 run.expiresMs(),
                 false,

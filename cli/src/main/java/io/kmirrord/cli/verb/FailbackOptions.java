@@ -2,9 +2,6 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.failback.FailbackPlan;
-import io.kmirrord.cli.report.ChangeReport;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -28,25 +25,10 @@ final class FailbackOptions {
             names = "--active",
             paramLabel = "NAME",
             description =
-                    "The named cluster that the applications use. Required if both clusters were written after the failover.")
+                    "The named cluster that the applications use. Required unless only that cluster was written after the failover.")
     private Optional<String> active = Optional.empty();
 
     FailbackPlan.Consent consent(long confirmedLoss) {
         return new FailbackPlan.Consent(confirmedLoss, active);
-    }
-
-    /** Returns the report of a failback that changes nothing. */
-    static ChangeReport preview(FailbackPlan plan, FailbackPlan.Consent consent) {
-        plan.requireStandby(consent);
-        List<String> notes = new ArrayList<>(plan.notes());
-        plan.missing(consent).ifPresent(notes::add);
-        return new ChangeReport(
-                FailbackCommand.VERB,
-                plan.reverse().name(),
-                ChangeReport.Phase.DRY_RUN,
-                plan.steps(),
-                List.of(),
-                notes,
-                plan.details());
     }
 }

@@ -41,9 +41,9 @@ final class PlanFailbackCommand extends StartCommand {
         given(OF_START).ifPresent(option -> {
             throw CliError.CONTRADICTION.with("--cluster", option);
         });
-        return print(FailbackOptions.preview(
-                new ClusterPair(this, clusters.peer).plan(topics.patterns(), clusters.source),
-                clusters.consent(confirmedLoss)));
+        return print(new ClusterPair(this, clusters.peer)
+                .plan(topics.patterns(), clusters.source)
+                .preview(clusters.consent(confirmedLoss)));
     }
 
     private Optional<String> given(List<String> names) {

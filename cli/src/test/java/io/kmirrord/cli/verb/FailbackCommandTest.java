@@ -65,6 +65,14 @@ final class FailbackCommandTest {
                 new RecordValue.Mirror(config, patterns, List.of(), patterns, sourceId, 1, false, 1)));
     }
 
+    private void defineReverse(int revision, List<String> excludes) {
+        List<String> patterns = List.of("payments.*");
+        west.state.seed(new StateRecord(
+                new RecordKey.Mirror("east", revision, "op-0"),
+                new RecordValue.Mirror(
+                        Map.of("source.profile", "east"), patterns, excludes, patterns, "east-id", 1, false, 1)));
+    }
+
     private static void stopped(FakeCluster cluster, String mirror, String topic, int lme, int stopEpoch) {
         Recorded stop = new Recorded(
                 new EffectId(Samples.GENERATION, Samples.EPOCH, 9),
@@ -184,6 +192,10 @@ final class FailbackCommandTest {
 
         assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 12"))
                 .contains("make these topics read-only on west: orders");
+
+        east.type(null);
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 12"))
+                .contains("--yes");
     }
 
     @Test
@@ -210,7 +222,85 @@ final class FailbackCommandTest {
     }
 
     @Test
+    void ifNeitherWasWrittenTheOperatorNamesTheActiveCluster() {
+        east.ends.put(ORDERS, 101L);
+
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 12 --yes"))
+                .contains("no client has written to orders", "--active east");
+    }
+
+    @Test
+    void writesAfterOneFailoverDoNotJustifyTruncatingTheTopicsOfAnother() {
+        TopicPartition drilled = new TopicPartition("orders-drilled", 0);
+        stopped(east, "west", drilled.topic(), 5, STOP_EPOCH);
+        east.state.seed(new StateRecord(
+                new RecordKey.MirrorTopic("west", drilled.topic(), Samples.GENERATION, 1, "op-drill"),
+                new RecordValue.MirrorTopic(Samples.id(drilled.topic()), Desired.STOPPED, false, false, 7)));
+        east.ends.put(drilled, 101L);
+        west.topics.put(drilled.topic(), Samples.facts(drilled.topic(), 1));
+        west.offsets.put(drilled, new LogOffsets(0, 900, 100));
+
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 812 --active east"))
+                .contains("west appears to be the active cluster of orders-drilled:");
+    }
+
+    @Test
+    void recordsThatRetentionDeletedAreNotCounted() {
+        west.offsets.put(ORDERS, new LogOffsets(110, 112, -1));
+
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
+                .contains("offsets 110 to 111, the whole log", "--confirm-loss 2");
+    }
+
+    @Test
+    void topicsThatCannotFailBackAreNamedAndTheOthersContinue() {
+        stopped(east, "west", "orders-grown", 5, STOP_EPOCH);
+        west.topics.put("orders-grown", Samples.facts("orders-grown", 1, 1));
+        east.state.seed(Samples.desired("west", "orders-recreated", Desired.STOPPED));
+        east.topics.put("orders-recreated", Samples.facts("another", 1));
+        west.topics.put("orders-recreated", Samples.facts("orders-recreated", 1));
+
+        assertThat(run(ExitCode.PARTIAL, "--cluster east failback west --confirm-loss 12")
+                        .out())
+                .contains("1 of 3 partitions done")
+                .containsPattern("orders-grown .*west has 2 partitions")
+                .containsPattern("orders-recreated .*different topics");
+    }
+
+    @Test
+    void aMisspelledTopicIsNotIgnored() {
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --topics orders,paymnts"))
+                .contains("matches paymnts");
+    }
+
+    @Test
+    void anExistingReverseMirrorKeepsItsPatternsAndMustNotExcludeTheTopic() {
+        west.restoreStateTopic();
+        defineReverse(1, List.of("ord.*"));
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east plan failback west"))
+                .contains("`mirrorctl --cluster west config east --remove-exclude 'ord.*'`");
+
+        defineReverse(2, List.of());
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
+                .contains("replicate orders.*, payments.* from east");
+    }
+
+    @Test
+    void aPausedReverseMirrorIsNoSuccess() {
+        west.restoreStateTopic();
+        define(west, "east", "east-id", Map.of());
+        west.state.seed(Samples.desired("east", "orders", Desired.PAUSED));
+
+        assertThat(run(ExitCode.PARTIAL, "--cluster east failback west").out())
+                .contains("mirrorctl --cluster west resume east");
+    }
+
+    @Test
     void missingEvidenceIsNotReadAsNothingToTruncate() {
+        east.ends.clear();
+        assertThat(rejected(ExitCode.UNREACHABLE, "--cluster east failback west"))
+                .contains("'east'", "orders-0");
+
         west.offsets.clear();
         assertThat(rejected(ExitCode.UNREACHABLE, "--cluster east failback west"))
                 .contains("'west'", "orders-0");
@@ -226,6 +316,7 @@ final class FailbackCommandTest {
         define(west, "east", "east-id", Map.of());
         stopped(west, "east", "orders", STOP_EPOCH, 2 * STOP_EPOCH);
         east.offsets.put(ORDERS, new LogOffsets(0, 107, -1));
+        west.ends.put(ORDERS, 120L);
 
         assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
                 .contains("active cluster: west", "truncate 7 records on east")
