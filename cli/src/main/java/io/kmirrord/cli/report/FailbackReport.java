@@ -37,7 +37,8 @@ public record FailbackReport(
                     "the coordinator is too old to report whether the source has taken the topics back; if the applications"
                             + " use the source, preview with `mirrorctl start " + mirror + " --dry-run` instead");
         }
-        notes.add("to fail back, run these steps on the former source; docs/runbooks/failback.md has the details:");
+        notes.add("to fail back, use the failback command with named clusters, or run these steps on the former source;"
+                + " docs/runbooks/failback.md has the details:");
         List<String> steps = List.of(
                 "unless the reverse mirror exists, create it: " + ON_FORMER_SOURCE
                         + "create REVERSE --source THIS_CLUSTER --topics TOPICS --check",

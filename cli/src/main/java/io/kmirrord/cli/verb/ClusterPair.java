@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads the two named clusters of a failback, and changes neither. For one thread; blocks. */
+/** Connects to the two named clusters of a failback. For one thread; blocks. */
 final class ClusterPair {
     private final MirrorVerb verb;
     private final ClusterOptions here;
