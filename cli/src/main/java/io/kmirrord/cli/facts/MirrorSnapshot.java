@@ -2,6 +2,7 @@
 package io.kmirrord.cli.facts;
 
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.settings.Nearest;
@@ -74,14 +75,16 @@ public record MirrorSnapshot(
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR with the nearest name
      */
     public static RecordValue.Mirror definition(StateView view, String mirror) {
-        return view.mirror(mirror).orElseThrow(() -> {
-            var names = view.mirrors();
-            return CliError.UNKNOWN_MIRROR.with(
-                    mirror,
-                    names.isEmpty()
-                            ? "; this cluster has no mirrors"
-                            : "; closest match: '" + Nearest.to(mirror, names) + "'");
-        });
+        return view.mirror(mirror).orElseThrow(() -> unknown(mirror, view.mirrors()));
+    }
+
+    /** Returns UNKNOWN_MIRROR, with the nearest of the names that exist. */
+    public static CliException unknown(String mirror, List<String> names) {
+        return CliError.UNKNOWN_MIRROR.with(
+                mirror,
+                names.isEmpty()
+                        ? "; this cluster has no mirrors"
+                        : "; closest match: '" + Nearest.to(mirror, names) + "'");
     }
 
     /** Returns the states of a topic, of whatever generation; empty while its id is not known. */

@@ -149,7 +149,11 @@ public final class Direction {
         Side holder = one.mirror(mirror).isPresent() ? one : other;
         Side source = one.mirror(mirror).isPresent() ? other : one;
         MirrorSnapshot named = holder.mirror(mirror)
-                .orElseThrow(() -> CliError.UNKNOWN_MIRROR.with(mirror, " on " + one.name() + " or " + other.name()));
+                .orElseThrow(() -> MirrorSnapshot.unknown(
+                        mirror,
+                        Stream.concat(one.mirrors().stream(), other.mirrors().stream())
+                                .map(MirrorSnapshot::mirror)
+                                .toList()));
         if (!source.isSourceOf(named)) {
             String known = named.definition().sourceClusterId();
             throw CliError.NO_FAILBACK.withRemedy(

@@ -26,6 +26,10 @@ final class DamagedRecordsTest {
     private static final Path RECORDS =
             Path.of("..", "statemachine", "src", "test", "resources", "io/kmirrord/statemachine/codec/records.jsonl");
 
+    private static final int COMMANDS = 6;
+    /** Most of it is allocated for the parser of the command line, whatever the record. */
+    private static final long BYTES_PER_COMMAND = 16 << 20;
+
     private final StateCodec codec = new StateCodec();
 
     /** A record as text: key, blank, value. */
@@ -46,7 +50,7 @@ final class DamagedRecordsTest {
     @Test
     void noRecordStopsACommand() throws IOException {
         var valid = valid();
-        var taken = new HostileInput("mirrorctl before damaged records", 250, 64 << 20)
+        var taken = new HostileInput("mirrorctl before damaged records", 250, COMMANDS * BYTES_PER_COMMAND)
                 .feed(
                         random -> {
                             var line = valid.get(random.nextInt(valid.size()));

@@ -10,6 +10,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.view.StatePartitions;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ final class EveryVerbTest {
             "start west --topics more",
             "stop west",
             "failover west",
+            "failback west --cluster east --peer north",
             "pause west",
             "resume west",
             "recover west",
@@ -81,6 +83,12 @@ final class EveryVerbTest {
             "sync",
             "verify");
 
+    private static final Map<String, String> ENVIRONMENT = Map.of(
+            ClusterOptions.BOOTSTRAP_VARIABLE,
+            "broker:9092",
+            NamedCluster.FILE_VARIABLE,
+            "src/test/resources/clusters.properties");
+
     static List<String> lines() {
         return LINES;
     }
@@ -93,7 +101,7 @@ final class EveryVerbTest {
 
     private static Run run(FakeCluster cluster, String line) {
         var wait = WAITING.contains(verb(line)) ? " --timeout 10ms" : "";
-        return cluster.run((line + wait).split(" ", -1));
+        return cluster.runIn(ENVIRONMENT, (line + wait).split(" ", -1));
     }
 
     /** A refusal has a number and says what to do; anything else is the answer itself. */
