@@ -156,6 +156,8 @@ class DesiredStatesIT {
     void aBrokerThatHangsIsNotDrained() throws Exception {
         Map<Integer, Endpoint> addresses = new HashMap<>();
         fixture.destination().brokers().forEach(broker -> addresses.put(broker.id(), Endpoint.parse(broker.address())));
+        // A restarted broker has no block of ids yet, and cannot get one if the hanging node is the active controller.
+        assertThat(ProducerIds.ofBrokers(fixture.destination())).hasSameSizeAs(addresses);
         KafkaNode hanging = fixture.destination().brokers().get(0);
         hanging.pause();
         try (ProducerIdDrain drain = new ProducerIdDrain(
