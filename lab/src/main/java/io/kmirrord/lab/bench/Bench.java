@@ -131,8 +131,8 @@ final class Bench {
     private void copy(Case each, String round, Copier copier, Topic topic, Consumer<Speed> result) {
         var what = each.text() + ", " + round + ": " + copier.name();
         testbed.delay(each.network());
-        measure(what, copier, topic, () -> {
-            var speed = Speed.measure(copier, topic, extent.untimed(), extent.longest());
+        measure(what, copier, topic, before -> {
+            var speed = Speed.measure(copier, topic, before, extent.untimed(), extent.longest());
             journal.note("%s %.0f MB/s".formatted(what, speed.megabytesPerSecond()));
             result.accept(speed);
         });
@@ -171,7 +171,7 @@ final class Bench {
             var what = "latency, " + network.text() + ", round " + round;
             var topic = new Topic("read-" + network.roundTripMs() + "-" + round, LATENCY_PARTITIONS, 1, 0);
             source.create(topic.name(), topic.partitions(), Testbed.LEADER);
-            measure(what, mirror, topic, () -> {
+            measure(what, mirror, topic, before -> {
                 Topics.await("the mirror topic exists", () -> mirror.copied(topic) >= 0);
                 var read = Latency.measure(testbed, network, topic, LATENCY_SECONDS);
                 journal.results().reads().add(read);
@@ -182,10 +182,11 @@ final class Bench {
     }
 
     /** Starts a copy, measures it, and removes it whatever came of it. */
-    private void measure(String what, Copier copier, Topic topic, Runnable measurement) {
+    private void measure(String what, Copier copier, Topic topic, Consumer<Speed.Sample> measurement) {
         journal.attempt(what, cleanup, () -> {
+            Speed.Sample before = Speed.Sample.beforeStart(copier);
             copier.start(topic);
-            measurement.run();
+            measurement.accept(before);
         });
         // A follower is only removed once it has everything.
         testbed.delay(Network.RELAYED);

@@ -9,6 +9,7 @@ import io.kmirrord.testkit.process.SupervisedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,10 +118,11 @@ final class MirrorMaker implements Copier {
 
     @Override
     public Map<String, Long> processes() {
-        return Map.of(
+        Map<String, Long> pids = new HashMap<>(Map.of(
                 SOURCE, testbed.source().node(Testbed.LEADER).pid(),
-                COPIER, running().pid(),
-                DESTINATION, testbed.destination().brokers().get(0).pid());
+                DESTINATION, testbed.destination().brokers().get(0).pid()));
+        process.filter(SupervisedProcess::isAlive).ifPresent(started -> pids.put(COPIER, started.pid()));
+        return pids;
     }
 
     private SupervisedProcess running() {

@@ -5,6 +5,8 @@ import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
 
 /**
  * Cost of one copy of a topic.
@@ -41,17 +43,22 @@ record Speed(double megabytesPerSecond, Map<String, Double> cpuSecondsPerGigabyt
     /**
      * Times a copy that was just started.
      *
+     * @param before taken before the start; a small topic that is complete at the first check is timed from there
      * @param untimed how long it is not timed at most, for connecting and for the slow beginning of a new process
      * @param longest how long it is timed at most
      */
-    static Speed measure(Copier copier, Topic topic, Duration untimed, Duration longest) {
+    static Speed measure(Copier copier, Topic topic, Sample before, Duration untimed, Duration longest) {
         Topics.await(copier.name() + " copies", () -> copier.copied(topic) > 0);
         copier.processes().values().forEach(Usage::forgetPeak);
         var first = Sample.of(copier, topic);
         Poll.until(untimed, () -> copier.copied(topic) > WARM_UP_SHARE);
         var warm = Sample.of(copier, topic);
         Poll.until(longest, () -> copier.copied(topic) >= 1);
-        return between(warm.copied() < 1 ? warm : first, Sample.of(copier, topic), copier, topic);
+        Sample begin = Stream.of(warm, first)
+                .filter(sample -> sample.copied() < 1)
+                .findFirst()
+                .orElse(before);
+        return between(begin, Sample.of(copier, topic), copier, topic);
     }
 
     private static Speed between(Sample begin, Sample end, Copier copier, Topic topic) {
@@ -73,12 +80,20 @@ record Speed(double megabytesPerSecond, Map<String, Double> cpuSecondsPerGigabyt
      *
      * @param copied of the topic, from 0 to 1
      */
-    private record Sample(double seconds, double copied, Map<String, Double> cpuSeconds) {
+    record Sample(double seconds, double copied, Map<String, Double> cpuSeconds) {
+
+        static Sample beforeStart(Copier copier) {
+            return of(copier, () -> 0);
+        }
 
         static Sample of(Copier copier, Topic topic) {
+            return of(copier, () -> copier.copied(topic));
+        }
+
+        private static Sample of(Copier copier, DoubleSupplier copied) {
             var cpu = new TreeMap<String, Double>();
             copier.processes().forEach((process, pid) -> cpu.put(process, Usage.cpuSeconds(pid)));
-            return new Sample(System.nanoTime() / NANOS, copier.copied(topic), cpu);
+            return new Sample(System.nanoTime() / NANOS, copied.getAsDouble(), cpu);
         }
     }
 }
