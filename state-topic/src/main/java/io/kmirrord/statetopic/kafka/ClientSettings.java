@@ -22,7 +22,7 @@ public final class ClientSettings {
     /**
      * The time that a transaction of a dead writer hides later records, plus up to 10 s until the coordinator checks.
      */
-    private static final int MIN_TRANSACTION_TIMEOUT_MS = 10_000;
+    public static final int MIN_TRANSACTION_TIMEOUT_MS = 10_000;
 
     private static final int MAX_TRANSACTION_TIMEOUT_MS = 15_000;
 

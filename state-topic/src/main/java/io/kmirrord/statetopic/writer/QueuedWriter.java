@@ -58,7 +58,11 @@ public final class QueuedWriter implements StateWriter {
         Map<String, Object> settings = ClientSettings.transactionalProducer(config, nodeId, timeoutMs);
         Ownership ownership = new TimeoutOwnership(config, nodeId, timeoutMs);
         var transactions = new TransactionalDelivery(
-                () -> new KafkaProducer<>(settings), ownership, new AdminOpenTransactions(config), config);
+                () -> new KafkaProducer<>(settings),
+                ownership,
+                new AdminOpenTransactions(config),
+                config,
+                System::nanoTime);
         return new QueuedWriter(
                 "as " + ClientSettings.transactionalId(config, nodeId),
                 config,

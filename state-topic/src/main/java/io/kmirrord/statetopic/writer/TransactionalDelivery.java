@@ -2,6 +2,7 @@
 package io.kmirrord.statetopic.writer;
 
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.ClientSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.Producer;
@@ -33,11 +35,17 @@ final class TransactionalDelivery implements Delivery {
     private static final int MAX_WRITES = 500;
     /** Longer than an election of another coordinator takes. */
     private static final int COMMITS = 2;
+    /** The time that a newer writer gets to complete its initialization after it has aborted our transaction. */
+    private static final long TAKEOVER_NS = Duration.ofSeconds(10).toNanos();
 
     private final Supplier<Producer<byte[], byte[]>> factory;
     private final Ownership ownership;
     private final OpenTransactions open;
     private final StateTopicConfig config;
+    private final LongSupplier nanos;
+    /** Until then no producer is created, because it could fence a newer writer (hazards.md#takeover-in-two-steps). */
+    private long yieldUntilNs;
+
     private @Nullable Producer<byte[], byte[]> producer;
     private boolean ready;
     private boolean everReady;
@@ -51,7 +59,10 @@ final class TransactionalDelivery implements Delivery {
             Supplier<Producer<byte[], byte[]>> factory,
             Ownership ownership,
             OpenTransactions open,
-            StateTopicConfig config) {
+            StateTopicConfig config,
+            LongSupplier nanos) {
+        this.nanos = nanos;
+        this.yieldUntilNs = nanos.getAsLong();
         this.factory = factory;
         this.ownership = ownership;
         this.open = open;
@@ -70,6 +81,10 @@ final class TransactionalDelivery implements Delivery {
             if (current == null) {
                 if (everReady && ownership.takenOver()) {
                     return new Attempt.Fenced();
+                }
+                if (nanos.getAsLong() - yieldUntilNs < 0) {
+                    return new Attempt.Again(
+                            new KafkaException("another producer is taking over the transactional id"));
                 }
                 current = factory.get();
                 producer = current;
@@ -103,6 +118,7 @@ final class TransactionalDelivery implements Delivery {
 
     private Attempt transaction(Producer<byte[], byte[]> current, List<ProducerRecord<byte[], byte[]>> records) {
         doubtful = records;
+        long beganNs = nanos.getAsLong();
         try {
             current.beginTransaction();
             for (ProducerRecord<byte[], byte[]> record : records) {
@@ -123,7 +139,7 @@ final class TransactionalDelivery implements Delivery {
                 // An abort would wait for the same answer: see giveUp.
                 discard();
             } else {
-                abort(current);
+                abort(current, e, beganNs);
             }
             return WriteError.of(e, config);
         }
@@ -156,7 +172,7 @@ final class TransactionalDelivery implements Delivery {
         return false;
     }
 
-    private void abort(Producer<byte[], byte[]> current) {
+    private void abort(Producer<byte[], byte[]> current, RuntimeException cause, long beganNs) {
         try {
             current.abortTransaction();
             doubtful = List.of();
@@ -164,6 +180,13 @@ final class TransactionalDelivery implements Delivery {
             throw e;
         } catch (RuntimeException e) {
             LOG.info("The transaction cannot be aborted by its producer: {}", e.toString());
+            long nowNs = nanos.getAsLong();
+            // A takeover causes several kinds of errors. The coordinator itself aborts only after the timeout.
+            if (!WriteError.isSilence(e)
+                    && WriteError.of(cause, config) instanceof Attempt.Again
+                    && Duration.ofNanos(nowNs - beganNs).toMillis() < ClientSettings.MIN_TRANSACTION_TIMEOUT_MS) {
+                yieldUntilNs = nowNs + TAKEOVER_NS;
+            }
             discard();
         }
     }

@@ -20,6 +20,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
@@ -77,7 +78,8 @@ final class DaemonDeliveryTest {
                 () -> Objects.requireNonNull(transactional.poll(), "no other producer is expected"),
                 ownership,
                 open,
-                config);
+                config,
+                () -> nowNs);
         return new DaemonDelivery(transactions, this::withoutTransactions, ownership, config, () -> nowNs);
     }
 
@@ -158,6 +160,38 @@ final class DaemonDeliveryTest {
         takenOver = true;
         assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Fenced.class);
         assertThat(keys(plain)).isEmpty();
+    }
+
+    /** Has a producer fenced in its next transaction, before the coordinator reports a newer writer. */
+    private void fenceWith(RuntimeException error) {
+        MockProducer<byte[], byte[]> producer = producer(true);
+        transactional.add(producer);
+        assertThat(delivery.attempt(List.of())).isInstanceOf(Attempt.Done.class);
+        producer.commitTransactionException = error;
+        producer.abortTransactionException = new ProducerFencedException("fenced");
+        assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Again.class);
+        transactional.add(producer(true));
+    }
+
+    @Test
+    void aWriterDoesNotFenceASuccessorThatIsStillInitializing() {
+        fenceWith(new ProducerFencedException("fenced"));
+
+        assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Again.class);
+        takenOver = true;
+
+        assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Fenced.class);
+        assertThat(transactional).as("the unused replacement").hasSize(1);
+    }
+
+    @Test
+    void aWriterContinuesIfNoSuccessorCompletesItsInitialization() {
+        fenceWith(new KafkaException("Unhandled error in EndTxnResponse"));
+        assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Again.class);
+
+        nowNs += Duration.ofSeconds(10).toNanos();
+
+        assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Done.class);
     }
 
     /** A broker that dies between a write and its answer leaves it open, too: it would hide all later states. */
