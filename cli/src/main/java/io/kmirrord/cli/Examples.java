@@ -67,12 +67,24 @@ final class Examples {
             new Example("verify", "Show the progress", "verify west --status"),
             new Example("plan", "Estimate the data loss of a failover", "plan failover west"),
             new Example("plan failover", "Estimate the data loss of a failover", "plan failover west"),
-            new Example(
-                    "plan promote", "Check whether the mirror is ready for a planned switchover", "plan promote west"),
+            new Example("plan promote", "Check whether the mirror is ready for a promotion", "plan promote west"),
             new Example(
                     "plan failback",
                     "Preview making west a mirror of east, which took over",
                     "plan failback west --cluster east"),
+            new Example(
+                    "plan switchover",
+                    "Check that east can take over from west",
+                    "plan switchover west --cluster east"),
+            new Example("switchover", "Make east the source, and west its mirror", "switchover west --cluster east"),
+            new Example(
+                    "switchover",
+                    "Switch back, and move the running clients of a listener",
+                    "switchover east --cluster west --move-listener EXTERNAL"),
+            new Example(
+                    "switchover",
+                    "Reopen west after an interrupted switchover",
+                    "switchover west --cluster east --abort"),
             new Example("failback", "Preview it", "plan failback west --cluster east"),
             new Example(
                     "failback",

@@ -21,6 +21,7 @@ final class Usage {
             "stop",
             "failover",
             "promote",
+            "switchover",
             "prune",
             "import",
             "down",

@@ -5,6 +5,7 @@ import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.check.SourceChecks;
 import io.kmirrord.daemon.config.DaemonConfig;
+import io.kmirrord.daemon.hold.HoldRequests;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
 import io.kmirrord.daemon.monitoring.report.Reporter;
@@ -44,6 +45,7 @@ final class RunningDaemon implements AutoCloseable {
     private final Engine engine;
     private final Coordination coordination;
     private final SourceChecks checks;
+    private final HoldRequests holds;
     private final Verifier verifier;
 
     /** Starts; nothing is led before the first leadership is reported. */
@@ -111,6 +113,13 @@ final class RunningDaemon implements AutoCloseable {
         checks = new SourceChecks(
                 sources, config.destination().stateTopic(), writer, hello.nodeId(), System::currentTimeMillis);
         topic.listen(checks);
+        holds = new HoldRequests(
+                coordination.controller(),
+                writer,
+                hello.nodeId(),
+                config.runtime().backoff(),
+                System::currentTimeMillis);
+        topic.listen(holds);
         verifier = new Verifier(new Verifier.Parts(
                 topic,
                 writer,
@@ -150,6 +159,7 @@ final class RunningDaemon implements AutoCloseable {
         verifier.close();
         coordination.close();
         checks.close();
+        holds.close();
         engine.close();
         writer.close();
         progress.close();

@@ -31,7 +31,8 @@ public final class Direction {
     private final List<String> deleted = new ArrayList<>();
     private final List<String> notFailedOver = new ArrayList<>();
 
-    private Direction(Side active, Side returned, Collection<String> names) {
+    /** @param ahead whether topics that the active side still mirrors count as taken over */
+    private Direction(Side active, Side returned, Collection<String> names, boolean ahead) {
         this.active = active;
         this.returned = returned;
         Map<String, MirrorTopic> onActive = active.topicsFrom(returned);
@@ -42,11 +43,13 @@ public final class Direction {
             if (own == null) {
                 continue;
             }
-            if (own.isFollowing()) {
+            if (own.isFollowing() && ahead) {
+                addTakenOver(own);
+            } else if (own.isFollowing()) {
                 notFailedOver.add(name);
             } else if (reverse != null && reverse.isFollowing()) {
                 addStarted(reverse);
-            } else if (!own.isStopped() || own.isUnseenBy(reverse)) {
+            } else if (ahead || !own.isStopped() || own.isUnseenBy(reverse)) {
                 addTakenOver(own);
             }
         }
@@ -117,8 +120,8 @@ public final class Direction {
             throw CliError.NO_TOPIC_MATCHES.with(mirror, Texts.some(unmatched), Texts.some(names));
         }
         names.removeIf(name -> !patterns.isEmpty() && !patterns.matches(name));
-        Direction forth = new Direction(one, other, names);
-        Direction back = new Direction(other, one, names);
+        Direction forth = new Direction(one, other, names, false);
+        Direction back = new Direction(other, one, names, false);
         forth.requireStopped(mirror);
         back.requireStopped(mirror);
 
@@ -145,6 +148,11 @@ public final class Direction {
         return applies.test(forth) ? forth : back;
     }
 
+    /** Returns the direction that a switchover of these topics leads to. */
+    static Direction afterSwitchover(Side destination, Side source, Collection<String> names) {
+        return new Direction(destination, source, names, true);
+    }
+
     private static Set<String> topics(Side one, Side other, String mirror) {
         Side holder = one.mirror(mirror).isPresent() ? one : other;
         Side source = one.mirror(mirror).isPresent() ? other : one;
@@ -154,17 +162,7 @@ public final class Direction {
                         Stream.concat(one.mirrors().stream(), other.mirrors().stream())
                                 .map(MirrorSnapshot::mirror)
                                 .toList()));
-        if (!source.isSourceOf(named)) {
-            String known = named.definition().sourceClusterId();
-            throw CliError.NO_FAILBACK.withRemedy(
-                    "name the mirror's source with --peer, and check its address in clusters.properties. A source that was"
-                            + " rebuilt has a new cluster id, and needs a new mirror",
-                    mirror,
-                    known == null
-                            ? "it has never been started"
-                            : "its source has the cluster id " + known + ", but " + source.name() + " has "
-                                    + source.clusterId());
-        }
+        source.requireSourceOf(named, CliError.NO_FAILBACK);
         Set<String> names = new TreeSet<>(named.topics().keySet());
         source.mirrors().stream()
                 .filter(holder::isSourceOf)

@@ -41,27 +41,29 @@ public record ReverseMirror(String name, Optional<CreatePlan> create, TopicPatte
      * Finds the mirror, or plans one with the settings of the mirror that was failed over.
      *
      * @param source the active cluster for the returned cluster's daemons: a profile or addresses
-     * @throws CliException NO_FAILBACK if the topics belong to several mirrors, MIRROR_EXISTS if the name is taken
+     * @param error whose values are a mirror and a reason
+     * @throws CliException that error if the topics belong to several mirrors, MIRROR_EXISTS if the name is taken
      */
-    public static ReverseMirror of(Direction direction, String source) {
+    public static ReverseMirror of(Direction direction, String source, CliError error) {
         Side active = direction.active();
         Side returned = direction.returned();
         Map<String, MirrorTopic> earlier = returned.topicsFrom(active);
         Stream<MirrorTopic> known =
                 direction.topics().stream().map(earlier::get).filter(Objects::nonNull);
-        Optional<MirrorSnapshot> existing = single(returned, Stream.concat(known, direction.following().stream()))
+        Optional<MirrorSnapshot> existing = single(
+                        error, returned, Stream.concat(known, direction.following().stream()))
                 .or(() -> returned.mirrors().stream()
                         .filter(mirror -> active.isSourceOf(mirror) || isUnstarted(mirror, source))
                         .filter(mirror ->
                                 mirror.topics().isEmpty() || mirror.mirror().equals(active.name()))
                         .findFirst());
-        Optional<MirrorSnapshot> forward = single(active, direction.pending().stream());
+        Optional<MirrorSnapshot> forward = single(error, active, direction.pending().stream());
         TopicPatterns includes = Patterns.parse(
                 forward.map(mirror -> includes(direction, mirror, existing)).orElse(List.of()));
         TopicPatterns excludes = Patterns.parse(
                 forward.map(mirror -> excludes(direction, mirror, includes)).orElse(List.of()));
         if (existing.isPresent()) {
-            requireNotExcluded(direction, existing.get());
+            requireNotExcluded(direction, existing.get(), error);
             return new ReverseMirror(existing.get().mirror(), Optional.empty(), includes, excludes);
         }
         returned.mirror(active.name()).ifPresent(taken -> {
@@ -86,11 +88,11 @@ public record ReverseMirror(String name, Optional<CreatePlan> create, TopicPatte
                 && SourceSettings.name(definition.config()).equals(source);
     }
 
-    private static Optional<MirrorSnapshot> single(Side side, Stream<MirrorTopic> topics) {
+    private static Optional<MirrorSnapshot> single(CliError error, Side side, Stream<MirrorTopic> topics) {
         Map<String, MirrorSnapshot> mirrors = new TreeMap<>();
         topics.forEach(topic -> mirrors.put(topic.mirror().mirror(), topic.mirror()));
         if (mirrors.size() > 1) {
-            throw CliError.NO_FAILBACK.withRemedy(
+            throw error.withRemedy(
                     "select the topics of one mirror with --topics",
                     mirrors.keySet().iterator().next(),
                     "on " + side.name() + ", the topics belong to several mirrors: " + Texts.some(mirrors.keySet()));
@@ -124,14 +126,14 @@ public record ReverseMirror(String name, Optional<CreatePlan> create, TopicPatte
     }
 
     /** A start by pattern would skip an excluded topic silently. */
-    private static void requireNotExcluded(Direction direction, MirrorSnapshot reverse) {
+    private static void requireNotExcluded(Direction direction, MirrorSnapshot reverse, CliError error) {
         for (String exclude : reverse.definition().excludes()) {
             List<String> topics = direction.topics().stream()
                     .filter(Patterns.parse(List.of(exclude))::matches)
                     .toList();
             if (!topics.isEmpty()) {
                 String cluster = direction.returned().name();
-                throw CliError.NO_FAILBACK.withRemedy(
+                throw error.withRemedy(
                         "run `mirrorctl --cluster " + cluster + " config " + reverse.mirror() + " --remove-exclude '"
                                 + exclude + "'`, then retry",
                         reverse.mirror(),

@@ -3,6 +3,7 @@ package io.kmirrord.cli.failback;
 
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * One of the two clusters of a failback. Immutable.
+ * One of the two clusters of a failback or switchover. Immutable.
  *
  * @param name its name in {@code clusters.properties}
  * @param mirrors all of its mirrors; none if it has no state topic
@@ -45,6 +46,20 @@ public record Side(
 
     boolean isSourceOf(MirrorSnapshot mirror) {
         return clusterId.equals(mirror.definition().sourceClusterId());
+    }
+
+    /** Throws the error, whose values are the mirror and a reason, unless this cluster is the mirror's source. */
+    void requireSourceOf(MirrorSnapshot mirror, CliError error) {
+        if (!isSourceOf(mirror)) {
+            String known = mirror.definition().sourceClusterId();
+            throw error.withRemedy(
+                    "name the mirror's source with --peer, and check its address in clusters.properties. A source that was"
+                            + " rebuilt has a new cluster id, and needs a new mirror",
+                    mirror.mirror(),
+                    known == null
+                            ? "it has never been started"
+                            : "its source has the cluster id " + known + ", but " + name + " has " + clusterId);
+        }
     }
 
     /** Returns the number of partitions of a topic on this cluster; 0 if it is missing or another topic has its name. */

@@ -64,9 +64,10 @@ public enum CliError {
             "add the line {1:NAME}.bootstrap.servers=HOST:PORT to that file"),
     NO_PEER(
             1018,
-            "the failback of mirror '%s' needs two named clusters: %s",
+            "this command needs both clusters of mirror '%s' by name: %s",
             "pass --cluster NAME and --peer NAME; docs/mirrorctl.md explains how to define them"),
 
+    BAD_CLIENTS(1019, "cannot move the clients of %s: %s", "correct --move-listener or --move-principal, then retry"),
     UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
     MIRROR_EXISTS(
             2002,
@@ -157,6 +158,18 @@ public enum CliError {
             "the failback of mirror '%s' needs confirmation, and nothing was changed: it would %s%s",
             "if the applications use the cluster that took over, retry with the options that the message names"),
 
+    NO_SWITCHOVER(
+            2030,
+            "cannot switch over mirror '%s', and nothing was changed: %s",
+            "resolve the reported cause, then run `mirrorctl plan switchover {1:MIRROR}`"),
+    SOURCE_WITHOUT_BRIDGE(
+            2031,
+            "cannot switch over mirror '%s', because its source cannot be fenced: %s",
+            "install kmirrord on the source and start its daemons; or stop the source's clients yourself, then run `mirrorctl promote {1:MIRROR}`"),
+    NO_ABORT(
+            2032,
+            "cannot abort the switchover of mirror '%s': %s",
+            "run `mirrorctl switchover {1:MIRROR}` to complete it"),
     NOT_AUTHORIZED(
             3001,
             "not authorized: %s",
@@ -197,10 +210,18 @@ public enum CliError {
             "no daemon responded to the %s request for mirror '%s' within %s: %s; the request is pending until %s",
             "check that the daemons are running with `mirrorctl describe {2:MIRROR}`; a daemon that starts before the request expires will execute it"),
 
+    SWITCHOVER_INCOMPLETE(
+            5003,
+            "the switchover of mirror '%s' is incomplete, and its source may be read-only: %s",
+            "check the daemons and brokers of both clusters, then run the same command again"),
     LAGGING(
             6001,
             "mirror '%s' was not promoted, and nothing was changed: %s",
-            "stop the producers on the source, then retry the promote");
+            "stop the producers on the source, then retry the promote"),
+    NOT_SWITCHED(
+            6002,
+            "mirror '%s' was not switched over, and its source accepts writes: %s",
+            "resolve what is listed, or raise --timeout, then retry");
 
     private static final int PER_CATEGORY = 1000;
 

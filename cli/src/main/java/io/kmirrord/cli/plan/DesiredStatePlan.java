@@ -147,7 +147,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
 
     private Desired desired(StateView.DesiredTopic topic) {
         return switch (verb) {
-            case STOP, FAILOVER, PROMOTE -> Desired.STOPPED;
+            case STOP, FAILOVER, PROMOTE, SWITCHOVER -> Desired.STOPPED;
             case PAUSE -> Desired.PAUSED;
             case RESUME -> Desired.MIRRORING;
             case RECOVER -> topic.state();

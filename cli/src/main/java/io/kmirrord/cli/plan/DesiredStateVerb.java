@@ -8,13 +8,14 @@ public enum DesiredStateVerb {
     STOP,
     FAILOVER,
     PROMOTE,
+    SWITCHOVER,
     PAUSE,
     RESUME,
     RECOVER;
 
     /** Returns whether mirroring ends for good. */
     boolean stops() {
-        return this == STOP || this == FAILOVER || this == PROMOTE;
+        return this == STOP || this == FAILOVER || this == PROMOTE || this == SWITCHOVER;
     }
 
     /** As it is written on the command line. */

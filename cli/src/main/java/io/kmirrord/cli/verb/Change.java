@@ -109,7 +109,7 @@ record Change(
     }
 
     int acknowledged(Destination destination, Plan plan, Map<String, String> details) {
-        return finish(destination, plan, report(plan, Phase.ACKNOWLEDGED, List.of(), details), Map.of());
+        return verb.print(finish(destination, plan, report(plan, Phase.ACKNOWLEDGED, List.of(), details), Map.of()));
     }
 
     /**
@@ -118,6 +118,16 @@ record Change(
      * @param settled what is known without waiting
      */
     int await(
+            Destination destination,
+            Plan plan,
+            Waiter waiter,
+            Map<String, String> details,
+            List<PartitionResult> settled) {
+        return verb.print(complete(destination, plan, waiter, details, settled));
+    }
+
+    /** As {@link #await}, and returns the report instead of printing it. */
+    ChangeReport complete(
             Destination destination,
             Plan plan,
             Waiter waiter,
@@ -135,8 +145,8 @@ record Change(
             var stopped =
                     destination.read(view -> StopDetails.of(MirrorSnapshot.of(view, mirror), plan.goals(), progress));
             recorded.putAll(stopped.details());
-            // A promote compares with the source, and reports its own result.
-            if (!name.equals("promote")) {
+            // These compare with the source, and report their own result.
+            if (!name.equals("promote") && !name.equals("switchover")) {
                 String loss = Figure.of(stopped.loss()).text();
                 shown.put(StopDetails.LOSS, loss);
                 recorded.put(StopDetails.LOSS, loss);
@@ -161,14 +171,13 @@ record Change(
         return finish(destination, plan, reviewed, recorded);
     }
 
-    private int finish(Destination destination, Plan plan, ChangeReport report, Map<String, String> details) {
-        var exitCode = verb.print(report);
+    private ChangeReport finish(Destination destination, Plan plan, ChangeReport report, Map<String, String> details) {
         try {
             record(destination, plan, report, details);
         } catch (CliException e) {
             verb.note(name + " " + mirror + ": failed to record this result in the history: " + e.getMessage());
         }
-        return exitCode;
+        return report;
     }
 
     private void record(Destination destination, Plan plan, ChangeReport report, Map<String, String> details) {

@@ -4,6 +4,7 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -41,6 +42,20 @@ final class Confirmation {
             verb.note(effect);
             verb.note("Warning: there is no terminal to prompt on, so " + name
                     + " proceeds without confirmation. Add --yes to confirm it explicitly in a script.");
+        }
+    }
+
+    /**
+     * Shows the steps, if there are any, and returns once the mirror's name was typed.
+     *
+     * @throws io.kmirrord.cli.io.CliException NOT_AGREED, also without a terminal
+     */
+    void require(MirrorVerb verb, String name, List<String> steps) {
+        String indent = System.lineSeparator() + "  ";
+        if (!yes
+                && !steps.isEmpty()
+                && !prompt(verb, name, name + " " + verb.mirror + " will" + indent + String.join(indent, steps))) {
+            throw CliError.NOT_AGREED.with(name, verb.mirror, "there is no terminal to prompt on");
         }
     }
 

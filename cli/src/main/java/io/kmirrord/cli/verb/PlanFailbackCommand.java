@@ -41,9 +41,9 @@ final class PlanFailbackCommand extends StartCommand {
         given(OF_START).ifPresent(option -> {
             throw CliError.CONTRADICTION.with("--cluster", option);
         });
-        return print(new ClusterPair(this, clusters.peer)
-                .plan(topics.patterns(), clusters.source)
-                .preview(clusters.consent(confirmedLoss)));
+        try (ClusterPair pair = new ClusterPair(this, clusters.peer)) {
+            return print(pair.failback(topics.patterns(), clusters.source).preview(clusters.consent(confirmedLoss)));
+        }
     }
 
     private Optional<String> given(List<String> names) {

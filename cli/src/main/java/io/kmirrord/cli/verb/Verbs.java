@@ -21,7 +21,7 @@ public final class Verbs {
 
     @Command(
             name = "plan",
-            description = "Previews a failover, a planned switchover or a failback.",
+            description = "Previews a failover, promotion, switchover or failback.",
             mixinStandardHelpOptions = true,
             versionProvider = VersionProvider.class,
             synopsisSubcommandLabel = "COMMAND")
@@ -62,6 +62,7 @@ public final class Verbs {
                 .addSubcommand(new CommandLine(new Plan())
                         .addSubcommand(PlanCommand.line(DesiredStateVerb.FAILOVER))
                         .addSubcommand(PlanCommand.line(DesiredStateVerb.PROMOTE))
+                        .addSubcommand(new PlanSwitchoverCommand())
                         .addSubcommand(PlanFailbackCommand.line())
                         .addSubcommand(new CommandLine.HelpCommand()))
                 .addSubcommand(new CheckCommand())
@@ -74,6 +75,7 @@ public final class Verbs {
                 .addSubcommand(new StartCommand());
         addDesiredStates(root);
         root.addSubcommand(new PromoteCommand())
+                .addSubcommand(new SwitchoverCommand())
                 .addSubcommand(new FailbackCommand())
                 .addSubcommand(new SyncCommand());
         return root.addSubcommand(new CommandLine(new Salvage())

@@ -40,6 +40,8 @@ final class EveryVerbTest {
             "stop west",
             "failover west",
             "failback west --cluster east --peer north",
+            "switchover west --cluster east --peer north",
+            "plan switchover west --cluster east --peer north",
             "pause west",
             "resume west",
             "recover west",

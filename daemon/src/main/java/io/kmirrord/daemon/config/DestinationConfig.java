@@ -24,6 +24,8 @@ public record DestinationConfig(
     static DestinationConfig from(SettingsReader settings) {
         Map<String, Object> client = new HashMap<>(settings.get(DaemonSetting.KAFKA));
         client.put("bootstrap.servers", String.join(",", settings.get(DaemonSetting.BOOTSTRAP_SERVERS)));
+        // A switchover recognizes it by this, and does not move it with the applications.
+        client.putIfAbsent("client.id", "kmirrord");
         SourceSettings.checkListeners(
                 settings,
                 "kafka.security.protocol",

@@ -89,6 +89,16 @@ public final class ControllerCalls {
                 });
     }
 
+    /** Writes the hold of a switchover. */
+    public CompletableFuture<Response.Written> putHold(Request.PutHold request) {
+        return calls.send(request, Response.Written.class);
+    }
+
+    /** Returns the holds as the local broker sees them. */
+    public CompletableFuture<Response.Holds> describeHolds(List<UUID> topicIds) {
+        return calls.send(new Request.DescribeHolds(topicIds), Response.Holds.class);
+    }
+
     /** Returns what is wrong with the storage bridges of controllers, by node id; those that are fine are absent. Never fails. */
     public CompletableFuture<Map<Integer, String>> check(Collection<Integer> controllers) {
         return calls.send(new Request.CheckControllers(List.copyOf(controllers)), Response.ControllersChecked.class)

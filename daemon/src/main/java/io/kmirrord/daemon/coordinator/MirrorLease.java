@@ -7,8 +7,10 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.SourceCalls;
 import io.kmirrord.daemon.coordinator.requests.DiffJob;
 import io.kmirrord.daemon.coordinator.requests.Promotion;
+import io.kmirrord.daemon.coordinator.requests.RepeatedCheck;
 import io.kmirrord.daemon.coordinator.requests.SurveyJob;
 import io.kmirrord.daemon.coordinator.requests.Surveyor;
+import io.kmirrord.daemon.coordinator.requests.Switchover;
 import io.kmirrord.daemon.coordinator.requests.SyncNowJob;
 import io.kmirrord.daemon.coordinator.topics.Claims;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
@@ -39,6 +41,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,7 +188,18 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     public void serve(RecordKey.Request key, DaemonRequest.PromotionCheck request) {
         List<Rounds> offsets = List.of(groups.rounds(), shares.rounds());
         Surveyor surveyor = new Surveyor(calls, this::discoverNow);
-        questions.soon(request("promotion", new Promotion(surveyor, offsets, key, request)::run));
+        Promotion promotion = new Promotion(surveyor, offsets, request);
+        questions.soon(request("promotion", new RepeatedCheck(calls, key, request.expiresMs(), promotion)::run));
+    }
+
+    @Override
+    public void serve(RecordKey.Request key, DaemonRequest.SwitchoverCheck request) {
+        Switchover switchover = new Switchover(
+                new Surveyor(calls, this::discoverNow),
+                List.of(groups.rounds(), shares.rounds()),
+                Stream.of(ConfigSync.SUBJECT, AclSync.SUBJECT).map(rounds::get).toList(),
+                request);
+        questions.soon(request("switchover", new RepeatedCheck(calls, key, request.expiresMs(), switchover)::run));
     }
 
     @Override

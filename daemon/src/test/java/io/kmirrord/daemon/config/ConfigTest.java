@@ -51,7 +51,7 @@ final class ConfigTest {
         void defaults() throws SettingsException {
             assertThat(with().destination())
                     .isEqualTo(new DestinationConfig(
-                            Map.of("bootstrap.servers", "h1:9092"),
+                            Map.of("bootstrap.servers", "h1:9092", "client.id", "kmirrord"),
                             "__mirror_state",
                             "__mirror_progress",
                             Path.of("/var/lib/kmirrord"),
@@ -69,7 +69,13 @@ final class ConfigTest {
                     "salvage.dir", "/x/salvage");
             assertThat(config.destination())
                     .isEqualTo(new DestinationConfig(
-                            Map.of("bootstrap.servers", "h1:1,[::1]:2", "security.protocol", "SSL"),
+                            Map.of(
+                                    "bootstrap.servers",
+                                    "h1:1,[::1]:2",
+                                    "security.protocol",
+                                    "SSL",
+                                    "client.id",
+                                    "kmirrord"),
                             "s",
                             "p",
                             Path.of("/data"),

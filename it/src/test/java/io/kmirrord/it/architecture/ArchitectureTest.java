@@ -55,7 +55,7 @@ final class ArchitectureTest {
     static final ArchRule wireAndClientNeedTheJdkOnly = noClasses()
             .that()
             .resideInAnyPackage(
-                    "io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..", "io.kmirrord.bridge.files..")
+                    "io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..", "io.kmirrord.bridge.files..", "io.kmirrord.bridge.hold..")
             .and()
             .haveSimpleNameNotEndingWith("Test")
             .should()
@@ -97,7 +97,7 @@ final class ArchitectureTest {
             .because("the package of operators has no launcher of brokers");
 
     @ArchTest
-    static final ArchRule cliSharesOnlyTheFileReaderWithTheBridge = noClasses()
+    static final ArchRule cliDoesNotUseTheBridgeSocket = noClasses()
             .that()
             .resideInAPackage("io.kmirrord.cli..")
             .should()

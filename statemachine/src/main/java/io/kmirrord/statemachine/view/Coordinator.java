@@ -7,6 +7,8 @@ public interface Coordinator {
 
     void serve(RecordKey.Request key, DaemonRequest.PromotionCheck request);
 
+    void serve(RecordKey.Request key, DaemonRequest.SwitchoverCheck request);
+
     void serve(RecordKey.Request key, DaemonRequest.SyncRequest request);
 
     void serve(RecordKey.Request key, DaemonRequest.DiffRequest request);

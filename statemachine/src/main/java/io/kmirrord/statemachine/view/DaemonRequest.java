@@ -3,6 +3,7 @@ package io.kmirrord.statemachine.view;
 
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Request to daemons. The interfaces that extend it say to which. Immutable. Class and component names are those of the JSON. */
@@ -166,6 +167,45 @@ public sealed interface DaemonRequest extends RecordValue {
         @Override
         public void serve(RecordKey.Request key, Coordinator coordinator) {
             coordinator.serve(key, this);
+        }
+    }
+
+    /**
+     * A {@link PromotionCheck} for a switchover, during which clients keep running. It has the same outcome.
+     *
+     * @param topics topic names and RE2 patterns; empty: all that the mirror has or matches
+     * @param fenced whether the source's topics are closed; before that, the mirror only has to keep up
+     * @param confirmConsumers whether a group may be left unsynced because it has members on the destination
+     * @param stoppedMs as in {@link PromotionCheck}
+     */
+    record SwitchoverCheck(
+            List<String> topics, boolean fenced, boolean confirmConsumers, long stoppedMs, long expiresMs)
+            implements CoordinatorRequest {
+        public SwitchoverCheck {
+            topics = List.copyOf(topics);
+        }
+
+        @Override
+        public void serve(RecordKey.Request key, Coordinator coordinator) {
+            coordinator.serve(key, this);
+        }
+    }
+
+    /**
+     * Write the hold of a switchover on its source, and wait until it has taken effect on the node. The details of an outcome
+     * that is done have the holds of the cluster, each with the ids of its topics, and {@link #LISTENERS}.
+     *
+     * @param topicIds empty: only report
+     * @param hold in its stored form
+     * @param force also release a hold that is committed
+     */
+    record HoldRequest(int nodeId, List<UUID> topicIds, String hold, boolean force, long expiresMs)
+            implements NodeRequest {
+        /** Key among the outcome's details: the listeners whose clients can be moved. */
+        public static final String LISTENERS = "listeners";
+
+        public HoldRequest {
+            topicIds = List.copyOf(topicIds);
         }
     }
 

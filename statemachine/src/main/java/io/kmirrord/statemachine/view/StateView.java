@@ -367,6 +367,11 @@ public final class StateView {
         return open(DaemonRequest.CheckRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
     }
 
+    /** Returns the requests to a node to write a hold that nobody has answered, expired ones left out. */
+    public Map<RecordKey.Request, DaemonRequest.HoldRequest> openHolds(int nodeId, long nowMs) {
+        return open(DaemonRequest.HoldRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
+    }
+
     private <T extends DaemonRequest> Map<RecordKey.Request, T> open(
             Class<T> type, long nowMs, BiPredicate<RecordKey.Request, T> wanted) {
         return others(

@@ -225,6 +225,13 @@ final class StateCodecTest {
                         new RecordKey.Request("west", "r-14"),
                         new DaemonRequest.PromotionCheck(List.of("orders.*"), 10_000, -1, 9_000)),
                 new StateRecord(
+                        new RecordKey.Request("west", "r-15"),
+                        new DaemonRequest.SwitchoverCheck(List.of("orders.*"), true, false, -1, 9_000)),
+                new StateRecord(
+                        new RecordKey.Request("west", "r-16"),
+                        new DaemonRequest.HoldRequest(
+                                2, List.of(new UUID(1, 2)), "v1;7;CLOSED;9000;west;east-id;", false, 9_000)),
+                new StateRecord(
                         new RecordKey.Request("west", "r-12"),
                         new DaemonRequest.VerifyRequest(List.of("orders.*"), 50_000_000, 2_750, 9_000)),
                 new StateRecord(

@@ -3,7 +3,12 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.diff.GroupReading;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
@@ -11,6 +16,8 @@ import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the group offsets of a promotion's partitions with the source. The result of a sync is not enough: it covers
@@ -36,18 +44,52 @@ final class GroupsLeft {
     private static final String STREAMS_TOPICS_MISSING = "STREAMS_TOPICS_MISSING";
 
     private final Map<TopicPartition, Long> ends;
-    private final Obstacle.Kind behind;
+    private final Rule rule;
     private final Map<String, String> reasons = new HashMap<>();
     private final Set<Obstacle> obstacles = new LinkedHashSet<>();
     private final Set<String> notes = new TreeSet<>();
 
-    /**
-     * @param ends the source's high watermarks of the promoted partitions
-     * @param behind the kind of a group that is behind, which depends on whether a sync can follow
-     */
-    GroupsLeft(Map<TopicPartition, Long> ends, Obstacle.Kind behind) {
-        this.behind = behind;
+    /** The situation, which decides what a group that differs means. */
+    enum Rule {
+        /** Before the stop of a promotion: the source's consumers must have stopped committing. */
+        PROMOTING,
+        /** After it: no sync can follow. */
+        PROMOTED,
+        /** Before the stop of a switchover: consumers keep committing, so the offsets from before the sync must arrive. */
+        SWITCHING,
+        /** The same, but a group may have members on the destination. */
+        SWITCHING_CONFIRMED,
+        /** After it: later commits only lead to records being read again. */
+        SWITCHED
+    }
+
+    /** @param ends the source's high watermarks of the promoted partitions */
+    GroupsLeft(Map<TopicPartition, Long> ends, Rule rule) {
+        this.rule = rule;
         this.ends = ends;
+    }
+
+    /** Runs the syncs if the topics are still mirrored, and compares consumer groups and share groups. */
+    void check(MirrorCalls calls, MirrorFacts facts, List<Rounds> syncs) {
+        try {
+            GroupScope scope = new GroupScope(
+                    MirrorSettings.parse(facts.definition().config()).groups());
+            SourceAdmin source = calls.source().admin();
+            if (rule == Rule.PROMOTING) {
+                syncs.forEach(sync -> synced(sync.now()));
+            }
+            GroupReading consumers = GroupReading.of(source.groups(), scope);
+            GroupReading shares = GroupReading.of(source.shareGroups(), scope);
+            if (rule == Rule.SWITCHING || rule == Rule.SWITCHING_CONFIRMED) {
+                syncs.forEach(sync -> synced(sync.now()));
+            }
+            compare(consumers, calls.parts().groups(), scope);
+            compare(shares, calls.parts().shares(), scope);
+        } catch (NoAnswerException e) {
+            obstacles.add(Obstacle.passing("group offsets cannot be synced or compared: " + e.getMessage()));
+        } catch (SettingsException | IllegalArgumentException e) {
+            obstacles.add(Obstacle.lasting("the mirror's settings are invalid: " + e.getMessage()));
+        }
     }
 
     List<Obstacle> obstacles() {
@@ -79,13 +121,7 @@ final class GroupsLeft {
         }
     }
 
-    /**
-     * Reads one type of groups from both clusters, the source first.
-     *
-     * @throws NoAnswerException if a cluster does not respond
-     */
-    void compare(ClusterGroups source, ClusterGroups destination, GroupScope scope) {
-        GroupReading theirs = GroupReading.of(source, scope);
+    private void compare(GroupReading theirs, ClusterGroups destination, GroupScope scope) {
         Set<String> groups = new TreeSet<>();
         theirs.offsets().offsets().forEach((group, offsets) -> {
             if (offsets.keySet().stream().anyMatch(ends::containsKey)) {
@@ -107,16 +143,45 @@ final class GroupsLeft {
         GroupOffsets ours = await(() -> destination.offsets(groups));
         for (String group : groups) {
             String why = ours.failed().get(group);
+            Map<TopicPartition, CommittedOffset> source =
+                    theirs.offsets().offsets().getOrDefault(group, Map.of());
+            Map<TopicPartition, CommittedOffset> synced = ours.offsets().getOrDefault(group, Map.of());
             if (local.groups().get(group) == GroupList.Kind.ACTIVE) {
-                notes.add("group " + group + " has active members on the destination, which commit their own offsets");
+                active(group, theirs.list().groups().get(group) == GroupList.Kind.ACTIVE || isBehind(source, synced));
             } else if (why != null) {
                 unreadable(group, "the destination", why);
             } else {
-                compare(
-                        group,
-                        theirs.offsets().offsets().getOrDefault(group, Map.of()),
-                        ours.offsets().getOrDefault(group, Map.of()));
+                compare(group, source, synced);
             }
+        }
+    }
+
+    /** @param rereads whether consumers that move would find older offsets than they committed */
+    private void active(String group, boolean rereads) {
+        String text = "group " + group + " has active members on the destination, which commit their own offsets";
+        if (rule == Rule.SWITCHING && rereads) {
+            obstacles.add(Obstacle.passing(text + " (stop them, or pass --confirm-consumers)"));
+        } else if (rule != Rule.SWITCHED) {
+            notes.add(text);
+        }
+    }
+
+    private boolean isBehind(Map<TopicPartition, CommittedOffset> source, Map<TopicPartition, CommittedOffset> synced) {
+        return source.entrySet().stream()
+                .anyMatch(one -> ends.containsKey(one.getKey())
+                        && isBehind(one.getKey(), one.getValue().offset(), synced.get(one.getKey())));
+    }
+
+    /** An offset beyond the end of the log is synced as the end. */
+    private boolean isBehind(TopicPartition partition, long theirs, @Nullable CommittedOffset ours) {
+        return ours == null || ours.offset() < Math.min(theirs, ends.getOrDefault(partition, theirs));
+    }
+
+    private void behind(String text) {
+        switch (rule) {
+            case PROMOTED -> obstacles.add(Obstacle.lasting(text));
+            case SWITCHED -> notes.add(text + ", so it may read records again");
+            default -> obstacles.add(Obstacle.passing(text));
         }
     }
 
@@ -138,15 +203,14 @@ final class GroupsLeft {
             CommittedOffset ours = destination.get(partition);
             String text = "group " + group + " has offset " + theirs + " in " + partition + " on the source and "
                     + (ours == null ? "none" : ours.offset()) + " on the destination";
-            // An offset beyond the end of the log is synced as the end.
-            if (ours == null || ours.offset() < Math.min(theirs, ends.getOrDefault(partition, theirs))) {
-                obstacles.add(
-                        new Obstacle(behind, text + (reasons.containsKey(group) ? ": " + reasons.get(group) : "")));
+            if (ours == null || isBehind(partition, theirs, ours)) {
+                behind(text + (reasons.containsKey(group) ? ": " + reasons.get(group) : ""));
                 return;
             }
             ahead = ahead == null && ours.offset() > theirs ? text : ahead;
         }
-        if (ahead != null) {
+        // During a switchover, the sync after the reading has usually brought later offsets.
+        if (ahead != null && (rule == Rule.PROMOTING || rule == Rule.PROMOTED)) {
             notes.add(ahead + ", which is kept");
         }
     }

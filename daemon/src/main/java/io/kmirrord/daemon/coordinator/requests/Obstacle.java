@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
+import java.util.List;
+
 /**
  * Something that a promotion would leave behind, or has left behind. Immutable.
  *
@@ -25,5 +27,10 @@ record Obstacle(Kind kind, String text) {
 
     static Obstacle passing(String text) {
         return new Obstacle(Kind.PASSING, text);
+    }
+
+    /** Returns whether waiting cannot remove all of them. */
+    static boolean anyLasts(List<Obstacle> obstacles) {
+        return obstacles.stream().anyMatch(one -> one.kind() != Kind.PASSING);
     }
 }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Position;
@@ -14,6 +17,8 @@ import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.Hop;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
@@ -25,11 +30,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Compares the topics of a promotion with the source. Immutable; pure.
+ * Compares the topics of a promotion with the source. Immutable.
  *
  * @param own desired states, by topic
  * @param states of the partitions, in their topic's present generation
@@ -40,6 +46,42 @@ record RecordsLeft(
     /** A partition in one of these states does not catch up by waiting. */
     private static final Set<StateName> UNFIT =
             EnumSet.of(StateName.FAILED, StateName.PAUSED, StateName.PAUSING, StateName.STOPPING, StateName.STOPPED);
+
+    /** Reads the partitions' states; blocks. */
+    static RecordsLeft read(MirrorCalls calls, SourceSurvey survey, MirrorFacts facts, long stoppedMs) {
+        Map<String, DesiredTopic> own = facts.own();
+        return new RecordsLeft(
+                survey, own, calls.state().read(view -> PresentStates.recorded(view, calls.mirror(), own)), stoppedMs);
+    }
+
+    /** Returns the {@link #topics} without those that the source now mirrors from this cluster; blocks. */
+    List<String> withoutReversed(MirrorCalls calls) {
+        List<String> topics = new ArrayList<>(topics());
+        Map<String, UUID> stopped = new HashMap<>();
+        own.forEach((name, desired) -> {
+            if (desired.topicId() != null
+                    && wasStoppedEarlier(name)
+                    && survey.topics().containsKey(name)
+                    && !of(name).isEmpty()) {
+                stopped.put(name, desired.topicId());
+            }
+        });
+        if (!stopped.isEmpty()) {
+            String here = calls.state().topic().clusterId();
+            Map<String, List<Hop>> upstream = calls.source().upstream(stopped);
+            topics.removeIf(name -> upstream.getOrDefault(name, List.of()).stream()
+                    .anyMatch(hop -> hop.sourceClusterId().equals(here)));
+        }
+        return topics;
+    }
+
+    /** Returns the outcome of a comparison of these partitions that found no obstacle. */
+    RecordValue.Outcome done(Set<TopicPartition> partitions, List<String> notes) {
+        return PromotionReport.done(
+                partitions.size(),
+                own.values().stream().mapToLong(DesiredTopic::generation).max().orElse(0),
+                Stream.concat(notes.stream(), gaps(partitions).stream()).toList());
+    }
 
     /**
      * Returns the topics that the promotion answers for, in order. A topic that was stopped earlier is among them, so that a
@@ -77,7 +119,7 @@ record RecordsLeft(
     }
 
     /** Returns the gaps in partitions. The source no longer has these records, so no promotion can move them. */
-    List<String> gaps(Set<TopicPartition> partitions) {
+    private List<String> gaps(Set<TopicPartition> partitions) {
         return partitions.stream()
                 .filter(partition -> gaps(partition).offsets() > 0)
                 .sorted(PartitionMaps.BY_NAME)

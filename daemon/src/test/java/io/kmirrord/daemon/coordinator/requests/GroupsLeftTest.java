@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class GroupsLeftTest {
     @Test
     void skippedItemsOfTheFinalSyncAreLeftBehindUnlessTheyAreNotes() {
-        GroupsLeft groups = new GroupsLeft(Map.of(), Obstacle.Kind.PASSING);
+        GroupsLeft groups = new GroupsLeft(Map.of(), GroupsLeft.Rule.PROMOTING);
         groups.synced(List.of(
                 new Skipped("groups", ".*", "SOURCE_UNAUTHORIZED", "can be hidden"),
                 new Skipped("coordinator", "the source", "UNREADABLE", "has no leader"),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.wire;
 
+import io.kmirrord.bridge.hold.Hold;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -183,6 +184,18 @@ public sealed interface Request {
     record ProduceTimes() implements Request {}
 
     /**
+     * Gives all of the topics the same hold, or none of them. Idempotent. A step that cannot follow the present one is
+     * {@link ErrorCode#NOT_MONOTONIC}. Answer: {@link Response.Written}.
+     *
+     * @param topicIds if empty, nothing is written, and the response has the current metadata offset
+     * @param force also release a hold that is committed or unreadable
+     */
+    record PutHold(List<UUID> topicIds, Hold hold, boolean force) implements Request {}
+
+    /** Returns all holds, and the writes to the named topics that are incomplete on this broker. Answer: {@link Response.Holds}. */
+    record DescribeHolds(List<UUID> topicIds) implements Request {}
+
+    /**
      * Returns whether the active controller carries the request out. The bridge of every node takes such a request and hands it
      * on; all of them may be repeated.
      */
@@ -191,6 +204,7 @@ public sealed interface Request {
                 || this instanceof MoveFence
                 || this instanceof AdvanceFence
                 || this instanceof CreateTopic
+                || this instanceof PutHold
                 || this instanceof EnsureEpoch
                 || this instanceof ReserveProducerIds;
     }

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.wire;
 
 import java.util.List;
+import java.util.UUID;
 
 /**
  * The table of requests, numbers 1 to 63: fields in the order of the record's components, but for payloads, which come
@@ -32,6 +33,8 @@ import java.util.List;
  * 19 ADVANCE_FENCE         mirror, uuid topic id, phase, list of int32 partition, bool decide stop
  * 20 CHECK_CONTROLLERS     list of int32 node id
  * 21 PRODUCE_TIMES         -
+ * 22 PUT_HOLD              list of uuid topic id, hold, bool force
+ * 23 DESCRIBE_HOLDS        list of uuid topic id
  * </pre>
  */
 final class RequestTypes {
@@ -252,7 +255,27 @@ final class RequestTypes {
                     (out, m) -> out.list(m.nodeIds(), FieldWriter::int32),
                     in -> new Request.CheckControllers(in.list("node ids", r -> r.int32("node id")))),
             new MessageType<>(
-                    21, "PRODUCE_TIMES", Request.ProduceTimes.class, (out, m) -> {}, in -> new Request.ProduceTimes()));
+                    21, "PRODUCE_TIMES", Request.ProduceTimes.class, (out, m) -> {}, in -> new Request.ProduceTimes()),
+            new MessageType<>(
+                    22,
+                    "PUT_HOLD",
+                    Request.PutHold.class,
+                    (out, m) -> {
+                        out.list(m.topicIds(), FieldWriter::uuid);
+                        ValueFields.hold(out, m.hold());
+                        out.bool(m.force());
+                    },
+                    in -> new Request.PutHold(topicIds(in), ValueFields.hold(in), in.bool("force"))),
+            new MessageType<>(
+                    23,
+                    "DESCRIBE_HOLDS",
+                    Request.DescribeHolds.class,
+                    (out, m) -> out.list(m.topicIds(), FieldWriter::uuid),
+                    in -> new Request.DescribeHolds(topicIds(in))));
+
+    private static List<UUID> topicIds(FieldReader in) throws BridgeException {
+        return in.list("topic ids", r -> r.uuid("topic id"));
+    }
 
     private static void target(FieldWriter out, MirrorRef ref, TopicIdPartition partition, int leaderEpoch) {
         ValueFields.ref(out, ref);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.wire;
 
+import io.kmirrord.bridge.hold.Hold;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -157,6 +158,24 @@ public sealed interface Response {
      * @param squaredMs sum of the squares of their times, which shows the few that take long
      */
     record ProduceTimes(long requests, long squaredMs) implements Response {}
+
+    /**
+     * The holds as a broker sees them.
+     *
+     * @param viewOffset as in {@link Description}
+     * @param transactions transactional ids of this coordinator whose open transaction includes a named topic
+     * @param completing transactional ids of this coordinator whose markers are being written, to any topic
+     * @param unsettled descriptions of the partitions that have no leader, or are led here and have records above the LSO
+     * @param clientListeners the names of the listeners whose clients can be moved
+     */
+    record Holds(
+            long viewOffset,
+            Map<UUID, Hold> holds,
+            List<String> transactions,
+            List<String> completing,
+            List<String> unsettled,
+            List<String> clientListeners)
+            implements Response {}
 
     /** A refusal, the wire form of {@link BridgeException}. */
     record Refused(ErrorCode code, long value, String message) implements Response {

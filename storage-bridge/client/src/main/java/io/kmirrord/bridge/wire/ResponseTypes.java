@@ -28,6 +28,8 @@ import java.util.List;
  * 78 FENCE_ADVANCED        int64 metadata offset, int32 stop epoch
  * 79 CONTROLLERS_CHECKED   map of int32 node id to text problem
  * 80 PRODUCE_TIMES         int64 requests, int64 sum of their squared ms
+ * 81 HOLDS                 int64 view offset, map of uuid to hold, and lists of text: transactions, completing,
+ *                          unsettled, client listeners
  * </pre>
  */
 final class ResponseTypes {
@@ -194,7 +196,26 @@ final class ResponseTypes {
                         out.int64(m.requests());
                         out.int64(m.squaredMs());
                     },
-                    in -> new Response.ProduceTimes(in.int64("requests"), in.int64("squared ms"))));
+                    in -> new Response.ProduceTimes(in.int64("requests"), in.int64("squared ms"))),
+            new MessageType<>(
+                    81,
+                    "HOLDS",
+                    Response.Holds.class,
+                    (out, m) -> {
+                        out.int64(m.viewOffset());
+                        out.map(m.holds(), FieldWriter::uuid, ValueFields::hold);
+                        out.list(m.transactions(), FieldWriter::text);
+                        out.list(m.completing(), FieldWriter::text);
+                        out.list(m.unsettled(), FieldWriter::text);
+                        out.list(m.clientListeners(), FieldWriter::text);
+                    },
+                    in -> new Response.Holds(
+                            in.int64("view offset"),
+                            in.map("holds", r -> r.uuid("topic id"), ValueFields::hold),
+                            in.list("transactions", r -> r.text("transactional id")),
+                            in.list("completing", r -> r.text("transactional id")),
+                            in.list("unsettled", r -> r.text("partition")),
+                            in.list("client listeners", r -> r.text("listener")))));
 
     private static void writeHello(FieldWriter out, Response.Hello m) {
         out.int32(m.version());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.wire;
 
+import io.kmirrord.bridge.hold.Hold;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeMap;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
  * partition   uuid topic id, int32 partition
  * mirror      text name, int64 generation
  * fence       mirror, int8 phase, int32 stop epoch, map of int32 partition to int8 phase
+ * hold        text, in its stored form
  * phase       1 PREPARING, 2 MIRRORING, 3 STOPPING, 4 STOPPED
  * roles       int8: bit 0 broker, bit 1 controller
  * </pre>
@@ -52,6 +54,14 @@ final class ValueFields {
                 phase(in),
                 in.int32("stop epoch"),
                 new TreeMap<>(in.map("exceptions", r -> r.int32("partition"), ValueFields::phase)));
+    }
+
+    static void hold(FieldWriter out, Hold value) {
+        out.text(value.toText());
+    }
+
+    static Hold hold(FieldReader in) throws BridgeException {
+        return Hold.parse(in.text("hold"));
     }
 
     static void phase(FieldWriter out, Phase value) {

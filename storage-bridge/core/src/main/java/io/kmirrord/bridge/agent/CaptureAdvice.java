@@ -36,4 +36,14 @@ final class CaptureAdvice {
             Hooks.quorumControllerBuilt(self);
         }
     }
+
+    /** Of {@code kafka.coordinator.transaction.TransactionCoordinator}. */
+    static final class TransactionCoordinatorBuilt {
+        private TransactionCoordinatorBuilt() {}
+
+        @Advice.OnMethodExit(suppress = Throwable.class)
+        static void exit(@Advice.This Object self) {
+            Hooks.transactionCoordinatorBuilt(self);
+        }
+    }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 record HookPoint(String className, DeclaredMember member, Class<?> advice) {
     private static final String LOG = "org.apache.kafka.storage.internals.log.UnifiedLog";
     private static final String PARTITION = "kafka.cluster.Partition";
+    private static final String TRANSACTIONS = "kafka.coordinator.transaction.TransactionCoordinator";
     private static final String RECORDS = "Lorg/apache/kafka/common/record/(internal/)?MemoryRecords;";
     private static final String STORAGE = "Lorg/apache/kafka/storage/internals/log/";
 
@@ -70,7 +71,23 @@ record HookPoint(String className, DeclaredMember member, Class<?> advice) {
                     "kafka.server.ReplicaManager",
                     "handleProduceAppend",
                     "\\(JSZLjava/lang/String;Lscala/collection/Map;Lscala/Function1;Lscala/Function1;.*\\)V",
-                    ProduceAdvice.class));
+                    ProduceAdvice.class),
+            of(TRANSACTIONS, "<init>", ".*", CaptureAdvice.TransactionCoordinatorBuilt.class),
+            of(
+                    TRANSACTIONS,
+                    "handleAddPartitionsToTransaction",
+                    "\\(Ljava/lang/String;JSL(java/util|scala/collection)/Set;Lscala/Function1;.*\\)V",
+                    ClientAdvice.AddPartitions.class),
+            of(
+                    "kafka.server.KafkaApis",
+                    "handle",
+                    "\\(L[^;]*Request;Lorg/apache/kafka/server/common/RequestLocal;\\)V",
+                    ClientAdvice.AnyRequest.class),
+            of(
+                    "org.apache.kafka.coordinator.group.GroupCoordinatorService",
+                    "consumerGroupHeartbeat",
+                    "\\(L[^;]*;L.*/ConsumerGroupHeartbeatRequestData;\\)L.*/CompletableFuture;",
+                    ClientAdvice.ConsumerHeartbeat.class));
 
     private static HookPoint of(String className, String method, String descriptor, Class<?> advice) {
         return new HookPoint(className, DeclaredMember.method(className, method, descriptor), advice);

@@ -44,6 +44,40 @@ public final class Hooks {
         run("QuorumController", hooks -> hooks.quorumControllerBuilt(quorumController));
     }
 
+    public static void transactionCoordinatorBuilt(Object coordinator) {
+        run("TransactionCoordinator", hooks -> hooks.transactionCoordinatorBuilt(coordinator));
+    }
+
+    /** Returns true if the advice is to skip the method. */
+    public static boolean delaysTransaction(String transactionalId, Object partitions, Object callback) {
+        try {
+            return target.delaysTransaction(transactionalId, partitions, callback);
+        } catch (Throwable t) {
+            failed("handleAddPartitionsToTransaction", t);
+            return false;
+        }
+    }
+
+    /** Returns true if the advice is to skip the method. */
+    public static boolean turnsAway(Object apis, Object request) {
+        try {
+            return target.turnsAway(apis, request);
+        } catch (Throwable t) {
+            failed("KafkaApis.handle", t);
+            return false;
+        }
+    }
+
+    /** Returns the future to respond with. */
+    public static Object consumerHeartbeat(Object request, Object response) {
+        try {
+            return target.consumerHeartbeat(request, response);
+        } catch (Throwable t) {
+            failed("consumerGroupHeartbeat", t);
+            return response;
+        }
+    }
+
     /** Returns the future to answer with instead, or null to let Kafka answer. */
     public static @Nullable Object controllerCalled(Object request) {
         try {

@@ -4,12 +4,17 @@ package io.kmirrord.bridge.kafka;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kafka.cluster.Partition;
+import kafka.coordinator.transaction.TransactionCoordinator;
 import kafka.server.ReplicaManager;
 import kafka.server.SharedServer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
 import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.image.MetadataDelta;
@@ -37,6 +42,7 @@ public final class BrokerHooks implements HookTarget {
     private final StaleLogs staleLogs;
     private final Gate gate;
     private final ProduceHook produce;
+    private final MovedClients moved;
 
     /**
      * Makes the hooks.
@@ -52,6 +58,7 @@ public final class BrokerHooks implements HookTarget {
         Refusals refusals = new Refusals(node.line().log(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         this.gate = new Gate(node.fences(), resets, refusals);
         this.produce = new ProduceHook(node.fences(), refusals, node.line().log());
+        this.moved = new MovedClients(node.fences(), node.line().clients());
     }
 
     @Override
@@ -69,6 +76,30 @@ public final class BrokerHooks implements HookTarget {
     @Override
     public void quorumControllerBuilt(Object quorumController) {
         node.capture((QuorumController) quorumController);
+    }
+
+    @Override
+    public void transactionCoordinatorBuilt(Object coordinator) {
+        node.transactions().capture((TransactionCoordinator) coordinator);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the type that handleAddPartitionsToTransaction declares
+    public boolean delaysTransaction(String transactionalId, Object partitions, Object callback) {
+        return node.transactions().delays(transactionalId, partitions, (Function1<Errors, BoxedUnit>) callback);
+    }
+
+    @Override
+    public boolean turnsAway(Object apis, Object request) {
+        return moved.turnsAway(apis, request);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the type that consumerGroupHeartbeat declares
+    public CompletableFuture<?> consumerHeartbeat(Object request, Object response) {
+        return moved.rejoining(
+                (ConsumerGroupHeartbeatRequestData) request,
+                (CompletableFuture<ConsumerGroupHeartbeatResponseData>) response);
     }
 
     @Override

@@ -15,6 +15,9 @@ public interface BrokerLine {
     /** Returns what the hooks need. */
     LogLine log();
 
+    /** Returns the adapter for the requests of clients. */
+    ClientLine clients();
+
     /** Returns what the operations on partitions need. */
     PartitionLine partition();
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerNode implements HelloState {
     private final BrokerLine line;
     private final FenceView fences = new FenceView();
+    private final TransactionHook transactions = new TransactionHook(fences);
     private final List<ImageListener> imageListeners = new CopyOnWriteArrayList<>();
 
     private volatile @Nullable SharedServer sharedServer;
@@ -38,6 +39,10 @@ public final class BrokerNode implements HelloState {
 
     public FenceView fences() {
         return fences;
+    }
+
+    public TransactionHook transactions() {
+        return transactions;
     }
 
     /**

@@ -31,7 +31,7 @@ record FenceTable(Map<Uuid, FenceEntry> entries) {
             if (!config.getKey().startsWith(Fence.CONFIG_PREFIX)) {
                 continue;
             }
-            Uuid topicId = topicId(config.getKey(), problems);
+            Uuid topicId = topicId(config.getKey(), Fence.CONFIG_PREFIX, problems);
             if (topicId == null) {
                 continue;
             }
@@ -42,8 +42,8 @@ record FenceTable(Map<Uuid, FenceEntry> entries) {
         return new FenceTable(next);
     }
 
-    private static @Nullable Uuid topicId(String key, List<String> problems) {
-        String text = key.substring(Fence.CONFIG_PREFIX.length());
+    static @Nullable Uuid topicId(String key, String prefix, List<String> problems) {
+        String text = key.substring(prefix.length());
         try {
             return Uuid.fromString(text);
         } catch (IllegalArgumentException e) {

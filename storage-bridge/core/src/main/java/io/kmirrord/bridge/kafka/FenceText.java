@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.wire.Phase;
 
 /** Error messages for clients of fenced topics. Stateless. */
@@ -21,6 +22,12 @@ final class FenceText {
     static String delay(String topic, FenceEntry fence) {
         return "mirror '" + fence.mirror() + "' is being stopped and topic '" + topic
                 + "' will accept writes shortly; retry";
+    }
+
+    static String held(String topic, Hold hold) {
+        return "topic '" + topic + "' is read-only in this cluster, because mirror '" + hold.mirror()
+                + "' is being switched over to cluster " + hold.destination()
+                + "; retry. See docs/clients.md of kmirrord";
     }
 
     static String swallowed(String topic, FenceEntry fence, Phase phase) {

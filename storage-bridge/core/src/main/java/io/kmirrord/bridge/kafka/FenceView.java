@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.wire.Fence;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.ConfigurationsImage;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicsImage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +33,8 @@ public final class FenceView {
 
     private volatile FenceTable table = FenceTable.EMPTY;
     private volatile KnownReplicasTable replicas = KnownReplicasTable.EMPTY;
+    private volatile HoldTable holds = HoldTable.EMPTY;
+    private volatile TopicsImage topics = TopicsImage.EMPTY;
     private volatile long viewOffset = -1;
     private volatile boolean stale;
     private volatile long nextProducerId;
@@ -76,6 +81,43 @@ public final class FenceView {
         return !table.entries().isEmpty();
     }
 
+    /** Returns the holds of all switchovers, released ones included. */
+    public Map<Uuid, Hold> holds() {
+        return holds.holds();
+    }
+
+    /** Returns the topics of the image that the fences were read from. */
+    public TopicsImage topics() {
+        return topics;
+    }
+
+    boolean anyHold() {
+        return holds.restricts();
+    }
+
+    /** Returns the listeners and principals whose clients are sent to another cluster. */
+    Set<String> movedClients() {
+        return holds.moved();
+    }
+
+    /** Returns the hold that restricts a partition; null if there is none, or if the reverse mirror's fence has taken over. */
+    @Nullable
+    Hold holdOn(Uuid topicId, int partition) {
+        Hold hold = holds.holds().get(topicId);
+        if (hold == null || hold.step() == Hold.Step.RELEASED) {
+            return null;
+        }
+        FenceEntry fence = entry(topicId);
+        return fence == null || fence.isOpen(partition) ? hold : null;
+    }
+
+    /** Returns the error message for records that a hold rejects; null if it accepts them. */
+    @Nullable
+    String closedByHold(Uuid topicId, TopicPartition partition) {
+        Hold hold = holdOn(topicId, partition.partition());
+        return hold == null || hold.step() == Hold.Step.DRAINING ? null : FenceText.held(partition.topic(), hold);
+    }
+
     /** Returns whose logs of a partition of a mirrored topic are good, or null if that is not recorded (yet). */
     public @Nullable KnownReplicas replicas(Uuid topicId, int partition) {
         return replicas.of(topicId, partition);
@@ -104,10 +146,11 @@ public final class FenceView {
     /**
      * Takes over what an image says, for the gate to see at once.
      *
-     * @return the topics whose fence changed
+     * @return the topics whose fence or hold changed
      */
     Set<Uuid> load(MetadataDelta delta, MetadataImage image) {
         nextProducerId = image.producerIds().nextProducerId();
+        topics = image.topics();
         if (loaded && delta.configsDelta() == null) {
             return Set.of();
         }
@@ -120,12 +163,15 @@ public final class FenceView {
         Map<String, String> values = configs.configMapForResource(RESOURCE);
         FenceTable next = before.read(values, problems);
         replicas = replicas.read(values, problems);
+        HoldTable nextHolds = HoldTable.read(values, topicId -> topics.getTopic(topicId) != null, problems);
         problems.forEach(LOG::error);
         loaded = true;
         Set<Uuid> changed = before.changedIn(next);
         if (!changed.isEmpty()) {
             table = next;
         }
+        changed.addAll(holds.changedIn(nextHolds));
+        holds = nextHolds;
         return changed;
     }
 

@@ -44,12 +44,28 @@ final class Gate {
      */
     @Nullable
     Object decide(UnifiedLog log, int leaderEpoch, AppendOrigin origin) {
+        RuntimeException held = origin == AppendOrigin.CLIENT && fences.anyHold() ? held(log) : null;
+        if (held != null) {
+            return held;
+        }
         FenceEntry fence = fenceOf(log);
         if (fence == null) {
             return null;
         }
         try {
             return decide(log, leaderEpoch, origin, fence);
+        } catch (Throwable t) {
+            return undecided(log, t);
+        }
+    }
+
+    private @Nullable RuntimeException held(UnifiedLog log) {
+        try {
+            TopicPartition partition = log.topicPartition();
+            String reason = fences.closedByHold(log.topicId().orElse(Uuid.ZERO_UUID), partition);
+            return reason == null
+                    ? null
+                    : new NotEnoughReplicasException(refusals.refused(partition.topic(), LATE_WRITE, reason));
         } catch (Throwable t) {
             return undecided(log, t);
         }

@@ -18,6 +18,37 @@ public interface HookTarget {
 
     default void quorumControllerBuilt(Object quorumController) {}
 
+    default void transactionCoordinatorBuilt(Object coordinator) {}
+
+    /**
+     * Before the coordinator adds partitions to a transaction.
+     *
+     * @param callback scala Function1 that takes the error
+     * @return true if the callback has been called, and the coordinator must not handle the request
+     */
+    default boolean delaysTransaction(String transactionalId, Object partitions, Object callback) {
+        return false;
+    }
+
+    /**
+     * Before the broker handles any request, on a request thread.
+     *
+     * @param apis the KafkaApis
+     * @return true if the request has been dealt with
+     */
+    default boolean turnsAway(Object apis, Object request) {
+        return false;
+    }
+
+    /**
+     * Returns the future to respond with to a heartbeat of the consumer group protocol.
+     *
+     * @param response the group coordinator's future
+     */
+    default Object consumerHeartbeat(Object request, Object response) {
+        return response;
+    }
+
     /**
      * Takes a request for producer ids that may carry calls of another node's bridge; on a request thread of the controller.
      *

@@ -44,7 +44,7 @@ final class ProduceHook {
             ReplicaManager replicaManager,
             scala.collection.Map<TopicIdPartition, Object> entries,
             Function1<scala.collection.Map<TopicIdPartition, PartitionResponse>, BoxedUnit> callback) {
-        if (!fences.anyFence()) {
+        if (!fences.anyFence() && !fences.anyHold()) {
             return null;
         }
         Map<TopicIdPartition, Object> rest = new HashMap<>();
@@ -75,8 +75,13 @@ final class ProduceHook {
 
     private @Nullable PartitionResponse refusal(
             ReplicaManager replicaManager, TopicIdPartition partition, Object records) {
-        FenceEntry fence = fences.entry(topicId(replicaManager, partition));
+        Uuid topicId = topicId(replicaManager, partition);
         String topic = partition.topic();
+        String held = fences.closedByHold(topicId, partition.topicPartition());
+        if (held != null) {
+            return refuse(Errors.NOT_ENOUGH_REPLICAS, topic, held);
+        }
+        FenceEntry fence = fences.entry(topicId);
         if (fence == null || Topic.isInternal(topic)) {
             return null;
         }

@@ -47,6 +47,7 @@ final class AuditLog {
         return !(request instanceof Request.Hello
                 || request instanceof Request.Watch
                 || request instanceof Request.Describe
+                || request instanceof Request.DescribeHolds
                 || request instanceof Request.Append
                 || request instanceof Request.Await
                 || request instanceof Request.EndOffsetForEpoch

@@ -5,6 +5,7 @@ import static io.kmirrord.bridge.server.ServerFixture.append;
 import static io.kmirrord.bridge.server.ServerFixture.begin;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Phase;
@@ -108,6 +109,7 @@ class LogsTest {
                 Request.Await.class,
                 Request.EndOffsetForEpoch.class,
                 Request.CheckControllers.class,
+                Request.DescribeHolds.class,
                 Request.ProduceTimes.class);
         MirrorRef ref = new MirrorRef("m", 1);
         TopicIdPartition partition = ServerFixture.partition(0);
@@ -133,6 +135,8 @@ class LogsTest {
                 new Request.ReserveProducerIds(1),
                 new Request.AdvanceFence(ref, partition.topicId(), Phase.MIRRORING, List.of(), false),
                 new Request.ProduceTimes(),
+                new Request.PutHold(List.of(), Hold.UNREADABLE, false),
+                new Request.DescribeHolds(List.of()),
                 new Request.CheckControllers(List.of()));
         assertThat(all).hasSize(Request.class.getPermittedSubclasses().length);
         assertThat(all)

@@ -104,6 +104,7 @@ final class ControllerOps {
         Uuid id = TopicRules.uuid(topicId);
         List<ApiMessageAndVersion> records = new ArrayList<>();
         records.add(FenceRecords.record(topicId, fence));
+        records.addAll(HoldRecords.endedBy(fence, members, controller, topicId));
         if (begins) {
             records.addAll(KnownReplicaRecords.updateAll(members, controller, id));
             int epoch = UsedEpochs.highest(members, controller, id, topic.partitions());

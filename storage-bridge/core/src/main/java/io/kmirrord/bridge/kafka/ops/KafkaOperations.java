@@ -67,6 +67,7 @@ public final class KafkaOperations implements BridgeOperations {
         on(map, Request.SetLogStart.class, stops::setLogStart);
         on(map, Request.AbortOpen.class, stops::abortOpen);
         on(map, Request.ResetMark.class, stops::resetMark);
+        on(map, Request.DescribeHolds.class, new DescribeHoldsOp(node)::describe);
         ProduceTimesOp produceTimes = new ProduceTimesOp();
         on(map, Request.ProduceTimes.class, request -> produceTimes.read());
         addController(map);
@@ -82,6 +83,7 @@ public final class KafkaOperations implements BridgeOperations {
         on(map, Request.PutFence.class, controller::putFence);
         on(map, Request.MoveFence.class, controller::moveFence);
         on(map, Request.AdvanceFence.class, controller::advanceFence);
+        on(map, Request.PutHold.class, new HoldRecords(events, settings.topics())::put);
         on(map, Request.CreateTopic.class, create::create);
         on(map, Request.EnsureEpoch.class, epochs::ensure);
         on(map, Request.ReserveProducerIds.class, controller::reserveProducerIds);

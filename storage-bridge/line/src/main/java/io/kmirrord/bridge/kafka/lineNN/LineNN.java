@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.lineNN;
 
 import io.kmirrord.bridge.kafka.BrokerLine;
+import io.kmirrord.bridge.kafka.ClientLine;
 import io.kmirrord.bridge.kafka.LogLine;
 import io.kmirrord.bridge.kafka.PartitionLine;
 import java.util.Set;
@@ -18,11 +19,17 @@ public final class LineNN implements BrokerLine {
     private static final Set<String> METADATA_VERSIONS = Set.of("@metadata.versions@".split(" ", -1));
 
     private final LogLine log = new LogNN();
+    private final ClientLine clients = new ClientNN();
     private final PartitionLine partition = new PartitionLineNN();
 
     @Override
     public LogLine log() {
         return log;
+    }
+
+    @Override
+    public ClientLine clients() {
+        return clients;
     }
 
     @Override

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.failback;
+
+import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The holds of a switchover's source. Immutable.
+ *
+ * @param holds by topic id
+ * @param listeners whose clients can be moved
+ */
+public record SourceHolds(Map<UUID, Hold> holds, Set<String> listeners) {
+    /**
+     * Reads the daemons' responses to a request without topics.
+     *
+     * @throws IllegalArgumentException if a response is malformed or incomplete
+     */
+    public static SourceHolds of(Collection<RecordValue.Outcome> responses) {
+        Map<UUID, Hold> holds = new HashMap<>();
+        Set<String> listeners = new TreeSet<>();
+        for (RecordValue.Outcome response : responses) {
+            response.details().forEach((key, value) -> {
+                List<String> items = Stream.of(value.split(",", -1))
+                        .filter(one -> !one.isEmpty())
+                        .toList();
+                if (key.equals(DaemonRequest.HoldRequest.LISTENERS)) {
+                    listeners.addAll(items);
+                } else {
+                    Hold hold = Hold.parse(key);
+                    items.forEach(id -> holds.put(UUID.fromString(id), hold));
+                }
+            });
+        }
+        return new SourceHolds(holds, listeners);
+    }
+
+    /** Returns an attempt above all earlier ones, also if this host's clock is late. */
+    public long nextAttempt(long nowMs) {
+        return Math.max(
+                nowMs, holds.values().stream().mapToLong(Hold::attempt).max().orElse(0) + 1);
+    }
+
+    /** Returns the holds of a mirror that have an effect, by topic id. */
+    public Map<UUID, Hold> of(String mirror) {
+        return holds.entrySet().stream()
+                .filter(one ->
+                        one.getValue().mirror().equals(mirror) && one.getValue().step() != Hold.Step.RELEASED)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Returns the cluster to which a topic's switchover is committed. */
+    Optional<String> committedTo(UUID topicId) {
+        return Optional.ofNullable(holds.get(topicId))
+                .filter(hold -> hold.step() == Hold.Step.COMMITTED)
+                .map(Hold::destination);
+    }
+
+    /**
+     * Returns the clients to move, as a hold names them.
+     *
+     * @throws CliException BAD_CLIENTS
+     */
+    public List<String> clients(List<String> listenerNames, List<String> principals) {
+        Set<String> clients = new TreeSet<>();
+        for (String name : listenerNames) {
+            String listener = name.toUpperCase(Locale.ROOT);
+            if (!listeners.contains(listener)) {
+                throw CliError.BAD_CLIENTS.with(
+                        "listener '" + name + "'",
+                        "accepted: the source's listeners other than the inter-broker listener, which are: "
+                                + Texts.some(listeners));
+            }
+            clients.add(listener);
+        }
+        for (String principal : principals) {
+            if (!principal.matches("[^:\\s]+:.+") || principal.equals("User:ANONYMOUS") || principal.endsWith(":*")) {
+                throw CliError.BAD_CLIENTS.with(
+                        "principal '" + principal + "'",
+                        "accepted: one authenticated principal as Kafka's ACLs name it, such as User:orders");
+            }
+            clients.add(principal);
+        }
+        return List.copyOf(clients);
+    }
+}

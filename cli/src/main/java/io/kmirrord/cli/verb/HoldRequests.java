@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.failback.SourceHolds;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.IntFunction;
+
+/** Has the daemons on a switchover's source write and report holds. For one thread; blocks. */
+record HoldRequests(MirrorVerb verb, PairedCluster source) {
+    /** The daemons whose success is needed. */
+    enum Quorum {
+        /** The hold must be in force on every running broker. */
+        ALL,
+        /** The controller's decision is enough, so that a dead daemon cannot keep the source closed. */
+        ANY
+    }
+
+    /** A request that did not succeed. It may have taken effect all the same. */
+    static final class FailedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        FailedException(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * Returns the source's holds.
+     *
+     * @throws CliException SOURCE_WITHOUT_BRIDGE, NO_SWITCHOVER
+     */
+    SourceHolds read(Quorum quorum, Duration timeout) {
+        if (!source.hasState()) {
+            throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, source.name() + " has no state topic");
+        }
+        source.change(state -> problem(state, quorum)).ifPresent(problem -> {
+            throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, "on " + source.name() + ", " + problem);
+        });
+        try {
+            Hold none = new Hold(0, Hold.Step.RELEASED, 0, verb.mirror, "", List.of());
+            return SourceHolds.of(put(List.of(), none, false, quorum, timeout, "nothing was changed"));
+        } catch (FailedException | IllegalArgumentException e) {
+            throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, e.getMessage());
+        }
+    }
+
+    private Optional<String> problem(Destination state, Quorum quorum) {
+        Heartbeats heartbeats = verb.heartbeats(state);
+        List<String> problems =
+                state.brokers().stream().map(node -> problem(heartbeats, node)).toList();
+        return quorum == Quorum.ANY && problems.contains("")
+                ? Optional.empty()
+                : problems.stream().filter(problem -> !problem.isEmpty()).findFirst();
+    }
+
+    private static String problem(Heartbeats heartbeats, int node) {
+        RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
+        return heartbeat == null || heartbeat.requests().contains(DaemonRequest.SwitchoverCheck.class.getSimpleName())
+                ? heartbeats.problem(node)
+                : "the daemon on node " + node + " has version " + heartbeat.daemonVersion()
+                        + ", which has no switchover";
+    }
+
+    /**
+     * Writes a hold, and returns the responses.
+     *
+     * @param interrupted said if the operator interrupts the wait
+     * @throws FailedException if a daemon of the quorum rejects the request or does not respond
+     */
+    Collection<RecordValue.Outcome> put(
+            List<UUID> topicIds, Hold hold, boolean force, Quorum quorum, Duration timeout, String interrupted) {
+        return source.change(state -> {
+            Waiter waiter = new Waiter(state, verb.context().clock(), timeout, true, verb.progress(""), interrupted);
+            long expiresMs = verb.daemonsNowMs(state) + timeout.toMillis();
+            IntFunction<DaemonRequest> request =
+                    node -> new DaemonRequest.HoldRequest(node, topicIds, hold.toText(), force, expiresMs);
+            Map<Integer, RecordValue.Outcome> responses = new TreeMap<>();
+            Set<Integer> nodes = state.brokers();
+            do {
+                responses.putAll(exchange(state, waiter, nodes, request, quorum));
+                // A broker that has started meanwhile may lead a partition by now.
+                nodes = new TreeSet<>(quorum == Quorum.ALL ? state.brokers() : Set.of());
+                nodes.removeAll(responses.keySet());
+            } while (!nodes.isEmpty());
+            return responses.values();
+        });
+    }
+
+    private Map<Integer, RecordValue.Outcome> exchange(
+            Destination state, Waiter waiter, Set<Integer> nodes, IntFunction<DaemonRequest> request, Quorum quorum) {
+        String id = verb.context().stamp().operationId();
+        Map<Integer, RecordKey.Request> keys = new TreeMap<>();
+        nodes.forEach(node -> keys.put(node, new RecordKey.Request(verb.mirror, id + "." + node)));
+        state.write(nodes.stream()
+                .map(node -> new StateRecord(Objects.requireNonNull(keys.get(node)), request.apply(node)))
+                .toList());
+        Map<Integer, RecordValue.Outcome> responses = waiter.until(
+                () -> state.read(view -> responses(view, keys)),
+                found -> found.size() == nodes.size()
+                        || found.values().stream().anyMatch(one -> one.done() == (quorum == Quorum.ANY)));
+        // The coordinator removes the outcomes of requests that are gone.
+        state.write(
+                keys.values().stream().map(key -> new StateRecord(key, null)).toList());
+        Map<Integer, RecordValue.Outcome> done = new TreeMap<>(responses);
+        done.values().removeIf(outcome -> !outcome.done());
+        if (done.isEmpty() || (quorum == Quorum.ALL && done.size() < nodes.size())) {
+            throw new FailedException(failure(nodes, responses));
+        }
+        return done;
+    }
+
+    private static Map<Integer, RecordValue.Outcome> responses(StateView view, Map<Integer, RecordKey.Request> keys) {
+        Map<Integer, RecordValue.Outcome> found = new TreeMap<>();
+        keys.forEach((node, key) -> view.get(new RecordKey.RequestOutcome(key.mirror(), key.requestId()))
+                .ifPresent(outcome -> found.put(node, (RecordValue.Outcome) outcome)));
+        return found;
+    }
+
+    private String failure(Set<Integer> nodes, Map<Integer, RecordValue.Outcome> responses) {
+        return responses.entrySet().stream()
+                .filter(one -> !one.getValue().done())
+                .map(one -> "node " + one.getKey() + " of " + source.name() + ": "
+                        + one.getValue().message())
+                .findFirst()
+                .orElseGet(() -> "no response from the daemons on these nodes of " + source.name() + ": "
+                        + nodes.stream()
+                                .filter(node -> !responses.containsKey(node))
+                                .toList());
+    }
+}

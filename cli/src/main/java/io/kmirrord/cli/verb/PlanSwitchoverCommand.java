@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import io.kmirrord.statetopic.TopicPatterns;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code mirrorctl plan switchover}. */
+@Command(
+        name = SwitchoverCommand.VERB,
+        description = {
+            "Checks both clusters and previews a switchover.",
+            "It runs the checks of the switchover command, which include topic discovery and one round of each sync. No topic is fenced or stopped."
+        })
+final class PlanSwitchoverCommand extends MirrorVerb {
+    @Mixin
+    private SwitchoverOptions clusters = new SwitchoverOptions();
+
+    @Mixin
+    private TopicOptions topics = new TopicOptions();
+
+    @Override
+    int run() {
+        TopicPatterns patterns = topics.patterns();
+        try (ClusterPair pair = new ClusterPair(this, clusters.peer)) {
+            return new SwitchoverRun(this, pair, clusters, patterns, new ChangeOptions()).preview();
+        }
+    }
+}

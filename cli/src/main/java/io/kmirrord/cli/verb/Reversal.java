@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.failback.ReverseMirror;
+import io.kmirrord.cli.plan.CheckPlan;
+import io.kmirrord.cli.plan.CreatePlan;
+import io.kmirrord.cli.plan.Goal;
+import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.StartRequestPlan;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.CheckReport;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * Creates and starts the reverse mirror of a failback or switchover. For one thread; blocks.
+ *
+ * @param name of the command
+ * @param cluster the former source
+ */
+record Reversal(MirrorVerb verb, String name, ChangeOptions change, Destination cluster, ReverseMirror reverse) {
+    /** Returns false, after printing the problems, if a daemon cannot use the other cluster as a source. */
+    boolean check() {
+        CheckPlan plan = reverse.create()
+                .map(CreatePlan::check)
+                .orElseGet(() -> cluster.read(view -> CheckPlan.of(view, reverse.name())));
+        CheckReport check = new SourceCheckRequest(verb, change.timeout())
+                .run(cluster, plan, verb.context().stamp().operationId());
+        if (!check.isOk()) {
+            verb.note(name + " " + verb.mirror
+                    + ": nothing was changed, because at least one daemon failed the source check");
+            verb.print(check);
+        }
+        return check.isOk();
+    }
+
+    /**
+     * Starts the topics, prints the result and returns the exit code.
+     *
+     * @param standing goals of the topics that an earlier run started
+     * @param confirmedLoss the daemons count again before they fence, and truncate no more records than this
+     */
+    int start(List<Goal> standing, long confirmedLoss, boolean confirmConsumers, UnaryOperator<ChangeReport> review) {
+        reverse.create().ifPresent(create -> {
+            Stamp stamp = verb.context().stamp();
+            new Change(verb, change, "create", create.mirror(), stamp)
+                    .settle(cluster, view -> create.decide(view, stamp));
+            verb.note(name + " " + verb.mirror + ": created mirror " + create.mirror());
+        });
+        Change carried =
+                new Change(verb, change, name, reverse.name(), verb.context().stamp(), true, review);
+        if (reverse.includes().isEmpty()) {
+            Plan started = new Plan(List.of(), List.of(), standing, List.of());
+            return change.waits()
+                    ? carried.await(cluster, started, carried.waiter(cluster), Map.of(), List.of())
+                    : carried.acknowledged(cluster, started, Map.of());
+        }
+        StartRun run = new StartRun(carried, cluster);
+        StartRequestPlan start = new StartRequestPlan(
+                reverse.name(),
+                reverse.includes(),
+                reverse.excludes(),
+                false,
+                false,
+                confirmedLoss,
+                DaemonRequest.StartRequest.EARLIEST,
+                run.expiresMs(),
+                false,
+                confirmConsumers);
+        return run.start(start, standing);
+    }
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.cli.cluster.TopicLookup;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.failback.SourceHolds;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.Plural;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.verb.HoldRequests.Quorum;
+import io.kmirrord.statemachine.Desired;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code switchover --abort}. It needs only the source, if {@code --peer} names it. For one thread; blocks. */
+record SwitchoverAbort(MirrorVerb verb, ClusterPair pair, ChangeOptions change, Confirmation agreement) {
+    private static final String VERB = SwitchoverCommand.VERB;
+
+    /** @param force also release committed holds */
+    int run(boolean force) {
+        HoldRequests requests = new HoldRequests(verb, source());
+        SourceHolds holds = requests.read(Quorum.ANY, change.timeout());
+        Map<UUID, Hold> held = new HashMap<>(holds.of(verb.mirror));
+        boolean reversed = held.keySet().removeAll(ids(pair.peer().mirrors(), false));
+        if (reversed && held.isEmpty()) {
+            throw CliError.NO_ABORT.withRemedy(
+                    "switch back with the reverse mirror, or fail over to "
+                            + pair.peer().name() + " if " + pair.here().name() + " is lost. `mirrorctl --cluster "
+                            + pair.peer().name() + " list` shows that mirror",
+                    verb.mirror,
+                    "it is complete");
+        }
+        List<String> notes = new ArrayList<>();
+        if (!held.isEmpty()) {
+            checkDestination(held, notes);
+        }
+        boolean committed = held.values().stream().anyMatch(hold -> !hold.isPending());
+        if (committed && !force) {
+            throw CliError.NO_ABORT.withRemedy(
+                    "run the switchover again to complete it. If " + pair.here().name()
+                            + " is lost, or if it was never opened and no switchover command is running, add --force",
+                    verb.mirror,
+                    "it is committed, so " + pair.here().name() + " may become writable at any time");
+        }
+        List<String> steps = held.isEmpty()
+                ? List.of()
+                : List.of("make " + Plural.of(held.size(), "topic") + " writable on "
+                        + pair.peer().name() + " again");
+        if (!change.dryRun() && !held.isEmpty()) {
+            agreement.require(verb, VERB, committed ? steps : List.of());
+            release(requests, held, holds.nextAttempt(verb.context().clock().millis()), committed);
+            notes.add("aborted: the topics are writable on " + pair.peer().name());
+        }
+        ChangeReport.Phase phase = change.dryRun() ? ChangeReport.Phase.DRY_RUN : ChangeReport.Phase.ENDED;
+        return verb.print(new ChangeReport(VERB, verb.mirror, phase, steps, List.of(), notes, Map.of()));
+    }
+
+    private PairedCluster source() {
+        try {
+            return pair.peer();
+        } catch (CliException e) {
+            throw e.error() == CliError.UNREACHABLE ? e.withRemedy("name the mirror's source with --peer") : e;
+        }
+    }
+
+    /** Drops the holds of another destination's mirror with the same name, and rejects a destination that has been opened. */
+    private void checkDestination(Map<UUID, Hold> held, List<String> notes) {
+        List<MirrorSnapshot> mirrors;
+        try {
+            mirrors = pair.here().mirrors();
+            String destination = pair.here().look(TopicLookup::clusterId);
+            held.values().removeIf(hold -> !hold.destination().equals(destination));
+        } catch (CliException e) {
+            notes.add(pair.here().name() + " was not checked; if it is writable, keep all clients away from it: "
+                    + e.detail());
+            return;
+        }
+        List<MirrorSnapshot> forward =
+                mirrors.stream().filter(one -> one.mirror().equals(verb.mirror)).toList();
+        if (ids(forward, true).stream().anyMatch(held::containsKey)) {
+            throw CliError.NO_ABORT.with(
+                    verb.mirror, pair.here().name() + " has been opened, so both clusters would be writable");
+        }
+    }
+
+    private static Set<UUID> ids(List<MirrorSnapshot> mirrors, boolean stopped) {
+        return mirrors.stream()
+                .flatMap(mirror -> mirror.topics().values().stream())
+                .filter(topic -> (topic.state() == Desired.STOPPED) == stopped)
+                .flatMap(topic -> Stream.ofNullable(topic.topicId()))
+                .collect(Collectors.toSet());
+    }
+
+    private void release(HoldRequests requests, Map<UUID, Hold> held, long attempt, boolean force) {
+        Hold released = new Hold(attempt, Hold.Step.RELEASED, 0, verb.mirror, "", List.of());
+        try {
+            requests.put(
+                    List.copyOf(held.keySet()),
+                    released,
+                    force,
+                    Quorum.ANY,
+                    change.timeout(),
+                    "run the same command again");
+        } catch (HoldRequests.FailedException e) {
+            throw CliError.NO_ABORT.withRemedy("run the same command again", verb.mirror, e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.failback.ReverseMirror;
+import io.kmirrord.cli.failback.SourceHolds;
+import io.kmirrord.cli.failback.SwitchoverPlan;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.plan.DesiredStatePlan;
+import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.verb.HoldRequests.Quorum;
+import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** The steps of a switchover (hazards.md#abort-against-commit). For one thread; blocks. */
+final class SwitchoverRun {
+    private static final String VERB = SwitchoverCommand.VERB;
+    private static final String AGAIN = "run the same command again to complete the switchover";
+
+    /** The time by which a hold outlives the command's own timeout, so that a running command reopens the source first. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    private final MirrorVerb verb;
+    private final ClusterPair pair;
+    private final SwitchoverOptions options;
+    private final TopicPatterns patterns;
+    private final ChangeOptions change;
+    private final SwitchoverChecks checks;
+    private final HoldRequests requests;
+
+    private final Set<String> notes = new LinkedHashSet<>();
+    private final Map<String, String> details = new TreeMap<>();
+
+    SwitchoverRun(
+            MirrorVerb verb,
+            ClusterPair pair,
+            SwitchoverOptions options,
+            TopicPatterns patterns,
+            ChangeOptions change) {
+        this.verb = verb;
+        this.pair = pair;
+        this.options = options;
+        this.patterns = patterns;
+        this.change = change;
+        this.checks = new SwitchoverChecks(verb, pair.here(), options.confirmConsumers);
+        this.requests = new HoldRequests(verb, source(verb, pair));
+    }
+
+    private static PairedCluster source(MirrorVerb verb, ClusterPair pair) {
+        List<String> mirrors =
+                pair.here().mirrors().stream().map(MirrorSnapshot::mirror).toList();
+        if (!mirrors.contains(verb.mirror)) {
+            throw MirrorSnapshot.unknown(verb.mirror, mirrors)
+                    .withRemedy(
+                            "--cluster must name the mirror's destination, which is to become the source; `mirrorctl list` shows its mirrors");
+        }
+        try {
+            return pair.peer();
+        } catch (CliException e) {
+            throw e.error() == CliError.UNKNOWN_CLUSTER || e.error() == CliError.NO_PEER
+                    ? e.withRemedy(e.remedy() + ". If the source does not run kmirrord, use `mirrorctl promote "
+                            + verb.mirror + "`")
+                    : e;
+        }
+    }
+
+    /** Runs the checks, prints the steps, and returns the exit code. */
+    int preview() {
+        SourceHolds holds = requests.read(Quorum.ALL, change.timeout());
+        List<String> clients = holds.clients(options.listeners, options.principals);
+        return ready(plan(holds, patterns), holds)
+                .map(plan -> verb.print(new ChangeReport(
+                        VERB,
+                        verb.mirror,
+                        ChangeReport.Phase.DRY_RUN,
+                        plan.steps(clients),
+                        List.of(),
+                        List.copyOf(notes),
+                        plan.roles())))
+                .orElse(ExitCode.REFUSED);
+    }
+
+    /** Runs the remaining steps, prints the result, and returns the exit code. */
+    int carryOut(Confirmation agreement) {
+        SourceHolds holds = requests.read(Quorum.ALL, change.timeout());
+        List<String> clients = holds.clients(options.listeners, options.principals);
+        SwitchoverPlan first = plan(holds, patterns);
+        agreement.require(verb, VERB, first.steps(clients));
+        SwitchoverPlan plan = ready(first, holds).orElse(null);
+        if (plan == null) {
+            return ExitCode.REFUSED;
+        }
+        long expiresMs = pair.peer().change(verb::daemonsNowMs)
+                + change.timeout().plus(GRACE).toMillis();
+        String destination = plan.direction().active().clusterId();
+        long attempt = holds.nextAttempt(verb.context().clock().millis());
+        close(plan, new Hold(attempt, Hold.Step.DRAINING, expiresMs, verb.mirror, destination, List.of()));
+        Stamp stamp = verb.context().stamp();
+        ChangeReport opened = open(plan, stamp);
+        if (opened.exitCode() != ExitCode.OK) {
+            return verb.print(opened.with(List.of("what to do: " + AGAIN), plan.roles()));
+        }
+        move(plan, new Hold(attempt + 1, Hold.Step.COMMITTED, expiresMs, verb.mirror, destination, clients));
+        compare(stamp);
+        return reverse(plan, clients);
+    }
+
+    private SwitchoverPlan plan(SourceHolds holds, TopicPatterns topics) {
+        ClusterPair.Sides sides = pair.read();
+        return SwitchoverPlan.of(
+                sides.here(),
+                sides.peer(),
+                holds,
+                verb.mirror,
+                topics,
+                options.source.orElse(pair.here().name()));
+    }
+
+    /** Checks everything that can be checked while the source is open; returns nothing after printing a failed source check. */
+    private Optional<SwitchoverPlan> ready(SwitchoverPlan plan, SourceHolds holds) {
+        if (plan.open().isEmpty()) {
+            return Optional.of(plan);
+        }
+        checks.requireCoordinator();
+        if (!pair.peer().change(source -> new Reversal(verb, VERB, change, source, plan.reverse()).check())) {
+            return Optional.empty();
+        }
+        step("waiting until " + pair.here().name() + " keeps up, and syncing groups and settings");
+        SwitchoverChecks.Result result = checks.run(
+                patterns.texts(), false, PromotionCheck.BEFORE_STOP, change.timeout(), "nothing was changed");
+        if (result.problem().isPresent()) {
+            throw CliError.NO_SWITCHOVER.with(verb.mirror, result.problem().get());
+        }
+        notes.addAll(result.notes());
+        // The check's discovery may have started topics.
+        return Optional.of(plan(holds, patterns));
+    }
+
+    /** Returns once the source is closed, the destination has everything, and the switchover can no longer be aborted. */
+    private void close(SwitchoverPlan plan, Hold hold) {
+        if (plan.mirrored().isEmpty()) {
+            return;
+        }
+        long endNs = System.nanoTime() + change.timeout().toNanos();
+        Supplier<Duration> left = () -> Duration.ofNanos(Math.max(0, endNs - System.nanoTime()));
+        List<UUID> topicIds = List.copyOf(plan.open().values());
+        String interrupted =
+                AGAIN + ", or add --abort. Otherwise the source reopens at " + Durations.utc(hold.expiresMs());
+        Optional<String> problem;
+        try {
+            step("waiting for open transactions on " + pair.peer().name());
+            requests.put(topicIds, hold, false, Quorum.ALL, left.get(), interrupted);
+            step("closing " + pair.peer().name());
+            requests.put(topicIds, hold.at(Hold.Step.CLOSED), false, Quorum.ALL, left.get(), interrupted);
+            step("replicating the remaining records and group offsets");
+            SwitchoverChecks.Result result =
+                    checks.run(plan.mirrored(), true, PromotionCheck.BEFORE_STOP, left.get(), interrupted);
+            notes.addAll(result.notes());
+            problem = result.problem();
+            if (problem.isEmpty()) {
+                step("committing");
+                requests.put(topicIds, hold.at(Hold.Step.COMMITTED), false, Quorum.ANY, change.timeout(), AGAIN);
+            }
+        } catch (HoldRequests.FailedException e) {
+            problem = Optional.of(String.valueOf(e.getMessage()));
+        } catch (CliException e) {
+            problem = Optional.of(e.detail());
+        }
+        if (problem.isPresent()) {
+            throw reopened(plan, hold, problem.get());
+        }
+    }
+
+    /** Releases the hold, and returns the error to throw. */
+    private CliException reopened(SwitchoverPlan plan, Hold hold, String why) {
+        step("reopening " + pair.peer().name());
+        try {
+            requests.put(
+                    List.copyOf(plan.open().values()),
+                    hold.at(Hold.Step.RELEASED),
+                    false,
+                    Quorum.ANY,
+                    change.timeout(),
+                    AGAIN);
+        } catch (HoldRequests.FailedException | CliException e) {
+            return CliError.SWITCHOVER_INCOMPLETE.with(
+                    verb.mirror,
+                    why + ". Reopening it failed: "
+                            + (e instanceof CliException failure ? failure.detail() : e.getMessage())
+                            + ". Unless the switchover is committed, its daemons reopen it at "
+                            + Durations.utc(hold.expiresMs()));
+        }
+        return (plan.committed().isEmpty() ? CliError.NOT_SWITCHED : CliError.SWITCHOVER_INCOMPLETE)
+                .with(verb.mirror, why);
+    }
+
+    private ChangeReport open(SwitchoverPlan plan, Stamp stamp) {
+        if (plan.direction().topics().isEmpty()) {
+            return new ChangeReport(
+                    VERB, verb.mirror, ChangeReport.Phase.ENDED, List.of(), List.of(), List.of(), Map.of());
+        }
+        step("opening " + pair.here().name());
+        DesiredStatePlan stop = new DesiredStatePlan(
+                DesiredStateVerb.SWITCHOVER,
+                verb.mirror,
+                Patterns.parse(plan.direction().topics()));
+        Change carried = new Change(verb, change, VERB, verb.mirror, stamp);
+        return incomplete(() -> pair.here().change(destination -> {
+            Plan written = destination.readToEnd(view -> stop.decide(view, stamp));
+            carried.write(destination, written);
+            return carried.complete(destination, written, carried.waiter(destination, AGAIN), Map.of(), List.of());
+        }));
+    }
+
+    /** Also runs without clients, which ends the move that an earlier run requested. */
+    private void move(SwitchoverPlan plan, Hold hold) {
+        if (plan.topicIds().isEmpty() && !hold.moved().isEmpty()) {
+            throw CliError.NO_SWITCHOVER.withRemedy(
+                    "restart the clients instead",
+                    verb.mirror,
+                    "clients can be moved only after a switchover, and these topics were failed back");
+        }
+        step(pair.here().name() + " is writable");
+        incomplete(() -> requests.put(plan.topicIds(), hold, false, Quorum.ANY, change.timeout(), AGAIN));
+    }
+
+    /** Provides the evidence for the report, and finds topics that were created on the source meanwhile. */
+    private void compare(Stamp stopped) {
+        SwitchoverChecks.Result result =
+                incomplete(() -> checks.run(patterns.texts(), true, stopped.nowMs(), change.timeout(), AGAIN));
+        notes.addAll(result.notes());
+        result.problem()
+                .ifPresentOrElse(
+                        problem -> {
+                            details.put(ChangeReport.LEFT_BEHIND, problem);
+                            notes.add("what to do: resolve what is listed, then " + AGAIN);
+                        },
+                        () -> details.put("records lost", "0"));
+    }
+
+    private int reverse(SwitchoverPlan planned, List<String> clients) {
+        step("starting mirror " + planned.reverse().name() + " on "
+                + pair.peer().name());
+        // Planned again, because the patterns of the reverse mirror must not match a topic that was started meanwhile.
+        ClusterPair.Sides sides = incomplete(pair::read);
+        ReverseMirror reverse = incomplete(() -> planned.reverse(
+                sides.here(), sides.peer(), options.source.orElse(pair.here().name())));
+        details.putAll(planned.roles());
+        notes.add(
+                clients.isEmpty()
+                        ? "running clients stay on " + pair.peer().name()
+                                + ": repoint their bootstrap name and restart them"
+                        : "these clients of " + pair.peer().name() + " bootstrap again: " + Texts.some(clients));
+        notes.add("to switch back, run: mirrorctl --cluster " + pair.peer().name() + " switchover " + reverse.name());
+        UnaryOperator<ChangeReport> review = started -> new ChangeReport(
+                VERB,
+                verb.mirror,
+                started.phase(),
+                planned.steps(clients),
+                started.partitions(),
+                List.copyOf(notes),
+                details);
+        return incomplete(() -> pair.peer()
+                .change(source -> new Reversal(verb, VERB, change, source, reverse)
+                        .start(planned.direction().started(), 0, false, review)));
+    }
+
+    /** Runs a step after the commit. The hints of other commands, such as --confirm-loss, do not apply to its failures. */
+    private <T> T incomplete(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (HoldRequests.FailedException e) {
+            throw CliError.SWITCHOVER_INCOMPLETE.with(verb.mirror, e.getMessage());
+        } catch (CliException e) {
+            throw e.error() == CliError.LOCAL_RECORDS
+                    ? CliError.SWITCHOVER_INCOMPLETE.withRemedy(
+                            "run `mirrorctl plan failback " + verb.mirror + "`",
+                            verb.mirror,
+                            pair.peer().name() + " has records that "
+                                    + pair.here().name() + " lacks")
+                    : CliError.SWITCHOVER_INCOMPLETE.with(verb.mirror, e.detail());
+        }
+    }
+
+    private void step(String text) {
+        verb.note(VERB + " " + verb.mirror + ": " + text);
+    }
+}

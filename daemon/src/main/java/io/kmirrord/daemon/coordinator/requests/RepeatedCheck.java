@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Repeats a comparison with the source until it has a result or its request expires. Confined to one thread; blocks. */
+public final class RepeatedCheck {
+    /** Time reserved for a last check, and for writing the outcome before the request expires. */
+    private static final Duration MARGIN = Duration.ofSeconds(1);
+
+    /** The longest that one survey keeps other requests waiting. */
+    private static final Duration SURVEY_LIMIT = Duration.ofSeconds(60);
+
+    /** Failures of a survey that waiting does not remove. */
+    private static final Set<String> FINAL = Set.of("NO_MIRROR", "BAD_PATTERN");
+
+    private final MirrorCalls calls;
+    private final RecordKey.Request key;
+    private final long expiresMs;
+    private final Check check;
+
+    private List<Obstacle> obstacles = List.of(Obstacle.passing("the source has not been checked yet"));
+    /** Of the last check that read the source. */
+    private List<Obstacle> found = List.of();
+
+    /** A comparison. */
+    public abstract static class Check {
+        /**
+         * Compares once.
+         *
+         * @throws RejectedException if the source cannot be read
+         * @throws NoAnswerException if the destination cannot be read
+         */
+        abstract Compared once(Duration limit);
+
+        /** Returns the time between two comparisons. */
+        abstract Duration pause();
+    }
+
+    /** @param done the outcome if there is no obstacle */
+    record Compared(List<Obstacle> obstacles, RecordValue.Outcome done) {}
+
+    public RepeatedCheck(MirrorCalls calls, RecordKey.Request key, long expiresMs, Check check) {
+        this.calls = calls;
+        this.key = key;
+        this.expiresMs = expiresMs;
+        this.check = check;
+    }
+
+    /** Checks once; returns the time until the next check, or null once the request has its outcome. */
+    @Nullable
+    public Duration run() {
+        Duration left = Duration.ofMillis(expiresMs - calls.nowMs()).minus(MARGIN);
+        RecordValue.Outcome outcome = left.compareTo(MARGIN) <= 0
+                ? PromotionReport.notDone(obstacles, true)
+                : attempt(left.compareTo(SURVEY_LIMIT) < 0 ? left : SURVEY_LIMIT);
+        if (outcome == null) {
+            return check.pause();
+        }
+        calls.answer(key, outcome);
+        return null;
+    }
+
+    /** Returns the outcome, or null while waiting may help. */
+    private RecordValue.@Nullable Outcome attempt(Duration limit) {
+        try {
+            Compared compared = check.once(limit);
+            found = compared.obstacles();
+            obstacles = found;
+            if (found.isEmpty()) {
+                return compared.done();
+            }
+            return Obstacle.anyLasts(found) ? PromotionReport.notDone(found, false) : null;
+        } catch (RejectedException e) {
+            if (FINAL.contains(e.code())) {
+                return e.outcome();
+            }
+            failed("the source cannot be read: " + e.getMessage());
+        } catch (NoAnswerException e) {
+            failed(String.valueOf(e.getMessage()));
+        }
+        return null;
+    }
+
+    /** The last check before the timeout has little time and can fail by that alone, so earlier findings are kept. */
+    private void failed(String why) {
+        obstacles =
+                Stream.concat(Stream.of(Obstacle.passing(why)), found.stream()).toList();
+    }
+}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka;
+
+import kafka.server.KafkaApis;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestContext;
+
+/** Adapter for the requests of clients, whose class differs between the broker lines. Stateless, thread-safe. */
+public interface ClientLine {
+    RequestContext context(Object request);
+
+    /** Sends a response, subject to the client's request quota. */
+    void respond(KafkaApis apis, Object request, AbstractResponse response);
+
+    /** Closes the connection of a request without a response. */
+    void disconnect(KafkaApis apis, Object request);
+}

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka.lineNN;
+
+import io.kmirrord.bridge.kafka.ClientLine;
+import java.util.Map;
+import kafka.server.KafkaApis;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.network.Request;
+
+/** Adapter for the requests of clients on one broker line. */
+final class ClientNN implements ClientLine {
+    @Override
+    public RequestContext context(Object request) {
+        return ((Request) request).context();
+    }
+
+    @Override
+    public void respond(KafkaApis apis, Object request, AbstractResponse response) {
+        apis.requestHelper().sendMaybeThrottle((Request) request, response);
+    }
+
+    @Override
+    public void disconnect(KafkaApis apis, Object request) {
+        apis.requestChannel().closeConnection((Request) request, Map.of());
+    }
+}
