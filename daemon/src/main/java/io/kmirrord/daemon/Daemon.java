@@ -136,6 +136,13 @@ final class Daemon implements AutoCloseable {
                 node.schedule(() -> open(hello, notice), OPEN_AGAIN);
             } else if (closed) {
                 topic.close();
+            } else if (!topic.clusterId().equals(hello.clusterId())) {
+                // It would carry out one cluster's requests on a broker of the other.
+                topic.close();
+                complain(new IllegalStateException("bootstrap.servers reaches cluster " + topic.clusterId()
+                        + ", but the bridge belongs to cluster " + hello.clusterId()
+                        + "; correct bootstrap.servers or bridge.socket, and restart the daemon"));
+                node.schedule(() -> open(hello, notice), OPEN_AGAIN);
             } else {
                 admit(hello, topic, notice, inherited);
             }

@@ -6,6 +6,7 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.failback.SourceHolds;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -50,7 +51,11 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
      */
     SourceHolds read(Quorum quorum, Duration timeout) {
         if (!source.hasState()) {
-            throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, source.name() + " has no state topic");
+            CliException failure =
+                    CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, source.name() + " has no state topic");
+            throw failure.withRemedy(
+                    failure.remedy() + ". If its daemons are running but may not create the topic, create the"
+                            + " reverse mirror with `mirrorctl --cluster " + source.name() + " create`");
         }
         source.change(state -> problem(state, quorum)).ifPresent(problem -> {
             throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, "on " + source.name() + ", " + problem);

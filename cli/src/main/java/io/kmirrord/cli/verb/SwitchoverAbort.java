@@ -4,7 +4,6 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.cli.cluster.TopicLookup;
 import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.failback.SourceHolds;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Plural;
@@ -27,8 +26,8 @@ record SwitchoverAbort(MirrorVerb verb, ClusterPair pair, ChangeOptions change, 
     /** @param force also release committed holds */
     int run(boolean force) {
         HoldRequests requests = new HoldRequests(verb, source());
-        SourceHolds holds = requests.read(Quorum.ANY, change.timeout());
-        Map<UUID, Hold> held = new HashMap<>(holds.of(verb.mirror));
+        Map<UUID, Hold> held =
+                new HashMap<>(requests.read(Quorum.ANY, change.timeout()).of(verb.mirror));
         boolean reversed = held.keySet().removeAll(ids(pair.peer().mirrors(), false));
         if (reversed && held.isEmpty()) {
             throw CliError.NO_ABORT.withRemedy(
@@ -56,7 +55,7 @@ record SwitchoverAbort(MirrorVerb verb, ClusterPair pair, ChangeOptions change, 
                         + pair.peer().name() + " again");
         if (!change.dryRun() && !held.isEmpty()) {
             agreement.require(verb, VERB, committed ? steps : List.of());
-            release(requests, held, holds.nextAttempt(verb.context().clock().millis()), committed);
+            release(requests, held, committed);
             notes.add("aborted: the topics are writable on " + pair.peer().name());
         }
         ChangeReport.Phase phase = change.dryRun() ? ChangeReport.Phase.DRY_RUN : ChangeReport.Phase.ENDED;
@@ -99,7 +98,10 @@ record SwitchoverAbort(MirrorVerb verb, ClusterPair pair, ChangeOptions change, 
                 .collect(Collectors.toSet());
     }
 
-    private void release(HoldRequests requests, Map<UUID, Hold> held, long attempt, boolean force) {
+    private void release(HoldRequests requests, Map<UUID, Hold> held, boolean force) {
+        // The same attempt, so that its command finds out that it was aborted, and a later command is not aborted
+        // unseen.
+        long attempt = held.values().stream().mapToLong(Hold::attempt).max().orElseThrow();
         Hold released = new Hold(attempt, Hold.Step.RELEASED, 0, verb.mirror, "", List.of());
         try {
             requests.put(

@@ -384,4 +384,12 @@ final class FailbackCommandTest {
         assertThat(rejected(ExitCode.USAGE, "--cluster east plan failback west --overwrite-local"))
                 .contains("cannot be used together");
     }
+
+    @Test
+    void aSwitchoverFromASourceWithoutKmirrordPointsToPromote() {
+        assertThat(rejected(ExitCode.REFUSED, "--cluster east switchover west --yes"))
+                .contains("KM2031", "west has no state topic", "`mirrorctl --cluster east promote west`");
+        assertThat(rejected(ExitCode.USAGE, "--cluster east switchover west --yes --peer hosted"))
+                .contains("hosted", "`mirrorctl --cluster east promote west`");
+    }
 }

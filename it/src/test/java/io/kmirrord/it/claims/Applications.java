@@ -2,6 +2,7 @@
 package io.kmirrord.it.claims;
 
 import static io.kmirrord.it.fixture.AdminAnswers.answer;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.kmirrord.it.claims.Ledger.GroupPartition;
 import io.kmirrord.it.claims.Ledger.Position;
@@ -160,6 +161,16 @@ final class Applications implements AutoCloseable {
             slowProducer = null;
         }
         endTransaction(true);
+    }
+
+    /** Stops the slow producer, whose writes fail by now; returns whether the source accepts one more. */
+    boolean writeAfterSwitchover() {
+        if (slowProducer != null) {
+            slowProducer.cancel(false);
+            answer(timer.submit(() -> {}));
+            slowProducer = null;
+        }
+        return catchThrowable(() -> burst(partitions.get(0), 1)) == null;
     }
 
     private String nextTopic() {

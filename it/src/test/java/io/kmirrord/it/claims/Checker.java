@@ -8,8 +8,10 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -74,11 +76,24 @@ record Checker(Operator operator, Ledger ledger, Observer source, Observer desti
         }
     }
 
-    /** After a promotion that succeeded, a {@code read_committed} application finds all records and its offsets. */
-    void nothingIsMissing() {
+    /** After a promotion or switchover that succeeded, a {@code read_committed} application finds all records and its offsets. */
+    void nothingIsMissing(String command) {
         List<String> missing = missing(ledger.records(), ledger.offsets(), IsolationLevel.READ_COMMITTED);
         if (!missing.isEmpty()) {
-            history.violation("promote exits with 0 without " + missing);
+            history.violation(command + " exits with 0 without " + missing);
+        }
+    }
+
+    /** After a switchover or failback that succeeded, the former source gets exactly the destination's records. */
+    void sourceFollows(List<String> topics) {
+        Function<Observer, Map<Position, String>> records = cluster -> {
+            Map<Position, String> all = new HashMap<>(cluster.records(IsolationLevel.READ_UNCOMMITTED));
+            all.keySet()
+                    .removeIf(position -> !topics.contains(position.partition().topic()));
+            return all;
+        };
+        if (!Poll.until(HEALTHY_BUT_INCOMPLETE, () -> records.apply(source).equals(records.apply(destination)))) {
+            history.violation("the former source does not follow the destination in " + topics);
         }
     }
 

@@ -9,9 +9,12 @@ import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.fault.FaultLink;
 import io.kmirrord.testkit.junit.Clusters;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -31,20 +34,22 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings("NullAway.Init") // start() sets the fields
 final class ClaimsIT {
     /** {@link StepTest} shows that these contain each known cause of a false claim. */
-    static final String SEEDS = "262,14,111,113,34,4888";
+    static final String SEEDS = "262,14,111,113,34,4888,60,20,10";
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
     private static KafkaCluster source;
     private static Faults faults;
+    private static Path clusters;
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
         // Slow enough that commands meet topics which have not been discovered yet.
         Map<String, String> settings = Map.of("discovery.interval.ms", "15000");
         faults = CLUSTERS.both(
-                () -> CLUSTERS.start("source", KafkaCluster.builder().brokers(1)),
+                () -> CLUSTERS.manage(Site.start(CLUSTERS, "source", KafkaCluster.builder()))
+                        .cluster(),
                 () -> CLUSTERS.manage(Site.start(CLUSTERS, "destination", Sites.destination(), settings)),
                 (cluster, site) -> {
                     source = cluster;
@@ -52,6 +57,12 @@ final class ClaimsIT {
                     FaultLink link = FaultLink.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
                     return new Faults(site, CLUSTERS.manage(link), CLUSTERS.manage(cluster.admin()));
                 });
+        clusters = Files.writeString(
+                CLUSTERS.dir().resolve("clusters.properties"),
+                "source.bootstrap.servers=%s%ndestination.bootstrap.servers=%s%n"
+                        .formatted(
+                                source.bootstrapServers(),
+                                faults.destination().cluster().bootstrapServers()));
     }
 
     static Stream<Long> seeds() {
@@ -77,7 +88,7 @@ final class ClaimsIT {
                 "groups.include", mirror + "-.*");
         MirrorFixture fixture = MirrorFixture.between(CLUSTERS, mirror, source, faults.destination(), settings);
         History history = new History(seed);
-        try (Round round = new Round(fixture, faults, history)) {
+        try (Round round = new Round(fixture, faults, history, clusters)) {
             round.play(Step.script(seed));
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(history + "\n" + fixture.daemonLogs(), e);

@@ -6,11 +6,13 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Runs {@code mirrorctl} for one mirror, and enters each command and its output in the history. */
-record Operator(KafkaCluster destination, String mirror, History history) {
+record Operator(KafkaCluster destination, String mirror, History history, Path clusters) {
     private static final int INTERNAL_ERROR = 1;
     private static final int USAGE_ERROR = 2;
 
@@ -30,7 +32,12 @@ record Operator(KafkaCluster destination, String mirror, History history) {
         List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
         arguments.add(mirror);
         arguments.addAll(List.of(options));
-        return Console.at(destination, arguments.toArray(String[]::new));
+        if (!command.endsWith("failback") && !command.equals("switchover")) {
+            return Console.at(destination, arguments.toArray(String[]::new));
+        }
+        arguments.addAll(
+                List.of("--cluster", "destination", "--peer", "source", "--source", destination.bootstrapServers()));
+        return Console.in(Map.of("MIRRORCTL_CLUSTERS", clusters.toString()), arguments.toArray(String[]::new));
     }
 
     static JsonNode json(Console result) {

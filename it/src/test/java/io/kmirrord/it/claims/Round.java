@@ -3,13 +3,18 @@ package io.kmirrord.it.claims;
 
 import static io.kmirrord.it.fixture.AdminAnswers.answer;
 
+import io.kmirrord.it.claims.Ledger.Position;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
+import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.process.Poll;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /** Plays the script of one seed on a mirror of its own, and removes the mirror afterwards. Not thread-safe. */
@@ -17,7 +22,9 @@ final class Round implements AutoCloseable {
     /** For the daemons to recover from the faults of a round. */
     private static final Duration RECOVERY = Duration.ofMinutes(3);
 
+    private static final int REJECTED = 3;
     private static final int PARTIAL_SUCCESS = 7;
+    private static final int REOPENED = 8;
 
     private final MirrorFixture fixture;
     private final Faults faults;
@@ -29,7 +36,7 @@ final class Round implements AutoCloseable {
     private final List<String> autoCreated = new ArrayList<>();
 
     /** All topics and groups of the round start with the mirror's name and a dash. */
-    Round(MirrorFixture fixture, Faults faults, History history) {
+    Round(MirrorFixture fixture, Faults faults, History history, Path clusters) {
         this.fixture = fixture;
         this.faults = faults;
         this.history = history;
@@ -37,7 +44,7 @@ final class Round implements AutoCloseable {
         Ledger ledger = new Ledger();
         String source = fixture.source().bootstrapServers();
         this.applications = new Applications(source, faults.source(), prefix, ledger);
-        this.operator = new Operator(fixture.destination(), fixture.mirror(), history);
+        this.operator = new Operator(fixture.destination(), fixture.mirror(), history, clusters);
         this.checker = new Checker(
                 operator,
                 ledger,
@@ -85,7 +92,9 @@ final class Round implements AutoCloseable {
             case PLAN -> checker.plannedLoss();
             case VERIFY -> checker.equality();
             case PROMOTE -> promote();
+            case SWITCHOVER -> switchover();
             case FAILOVER -> failover();
+            case FAILBACK -> failback();
         }
     }
 
@@ -107,7 +116,7 @@ final class Round implements AutoCloseable {
             }
         }
         if (exitCode == 0) {
-            checker.nothingIsMissing();
+            checker.nothingIsMissing("promote");
         }
     }
 
@@ -123,8 +132,60 @@ final class Round implements AutoCloseable {
         applications.finish();
     }
 
+    private void switchover() {
+        int exitCode = operator.run("switchover", "--yes", "--timeout", "20s").exitCode();
+        if (exitCode == REJECTED || exitCode == REOPENED) {
+            // These writes fail unless the source is open.
+            applications.finish();
+            applications.burst(applications.partitions().get(0), 5);
+        }
+        if (exitCode != 0 && autoCreated.isEmpty()) {
+            Poll.until(RECOVERY, () -> Checker.saysHealthy(operator.unrecorded("describe")));
+            exitCode = operator.run("switchover", "--yes", "--timeout", "2m").exitCode();
+            if (exitCode != 0) {
+                history.violation("switchover exits with " + exitCode + " although nothing is broken");
+            }
+        }
+        if (exitCode == 0) {
+            if (applications.writeAfterSwitchover()) {
+                history.violation("the source accepts a write after a switchover");
+            }
+            checker.nothingIsMissing("switchover");
+            checker.sourceFollows(topics());
+        }
+    }
+
+    private void failback() {
+        faults.repair();
+        List<String> mirrored = topics().stream()
+                .filter(topic -> !autoCreated.contains(topic)
+                        && !fixture.destinationOffsets().of(List.of(topic)).isEmpty())
+                .toList();
+        mirrored.forEach(
+                topic -> Records.write(fixture.destination(), new TopicPartition(topic, 0), 3, "after the failover"));
+        Map<Position, String> active = checker.destination().records(IsolationLevel.READ_UNCOMMITTED);
+        Console plan = operator.run("plan failback", "-o", "json");
+        String loss =
+                Operator.json(plan).path("details").path("records to truncate").asText("0");
+        int exitCode = operator.run(
+                        "failback", "--yes", "--active", "destination", "--confirm-loss", loss, "--timeout", "2m")
+                .exitCode();
+        if (!checker.destination().records(IsolationLevel.READ_UNCOMMITTED).equals(active)) {
+            history.violation("failback has changed the active cluster");
+        }
+        if (exitCode == 0) {
+            checker.sourceFollows(mirrored);
+        } else if (exitCode != PARTIAL_SUCCESS && autoCreated.isEmpty()) {
+            history.violation("failback exits with " + exitCode + " although its plan was confirmed");
+        }
+    }
+
     private void remove() {
         faults.repair();
+        for (String command : List.of("failover", "delete")) {
+            history.add(Console.at(fixture.source(), command, "destination", "--yes")
+                    .toString());
+        }
         operator.run("failover", "--yes", "--timeout", "3m");
         if (operator.run("delete", "--yes").exitCode() != 0) {
             history.violation("the stopped mirror cannot be deleted");

@@ -36,7 +36,9 @@ record Step(Action action, int choice) {
         PLAN(4),
         VERIFY(1),
         PROMOTE(0),
-        FAILOVER(0);
+        SWITCHOVER(0),
+        FAILOVER(0),
+        FAILBACK(0);
 
         private final int weight;
 
@@ -45,7 +47,7 @@ record Step(Action action, int choice) {
         }
     }
 
-    /** Returns the steps of a seed; the last one is a promotion or a failover. */
+    /** Returns the steps of a seed; it ends with a failover and failback, a promotion, or, for multiples of 5, a switchover. */
     static List<Step> script(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Action> weighted = new ArrayList<>();
@@ -57,7 +59,7 @@ record Step(Action action, int choice) {
             actions.add(weighted.get(random.nextInt(weighted.size())));
         }
         if (random.nextInt(4) == 0) {
-            actions.add(Action.FAILOVER);
+            actions.addAll(List.of(Action.FAILOVER, Action.FAILBACK));
         } else {
             // A promotion is most tempted to succeed when everything works and one thing has just changed.
             List<Action> late =
@@ -67,7 +69,7 @@ record Step(Action action, int choice) {
                     Action.RESUME,
                     Action.DESCRIBE,
                     late.get(random.nextInt(late.size())),
-                    Action.PROMOTE));
+                    seed % 5 == 0 ? Action.SWITCHOVER : Action.PROMOTE));
         }
         return actions.stream()
                 .map(action -> new Step(action, random.nextInt(1_000)))

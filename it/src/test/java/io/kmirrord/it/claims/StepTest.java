@@ -26,6 +26,8 @@ final class StepTest {
                 List.of(Action.SLOW_PRODUCER, Action.PROMOTE),
                 List.of(Action.OPEN_TRANSACTION, Action.PROMOTE),
                 List.of(Action.NEW_TOPIC, Action.PROMOTE),
+                List.of(Action.SLOW_PRODUCER, Action.SWITCHOVER),
+                List.of(Action.OPEN_TRANSACTION, Action.SWITCHOVER),
                 List.of(Action.PAUSE, Action.PLAN),
                 List.of(Action.AUTO_CREATED_TOPIC, Action.PLAN))) {
             assertThat(scripts).anySatisfy(script -> assertThat(script).containsSequence(cause));

@@ -3,6 +3,7 @@ package io.kmirrord.it.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.testkit.workload.Workload;
 import java.util.HashMap;
@@ -50,6 +51,12 @@ final class DemoIT {
                         .filter(name -> !name.equals("bulk"))
                         .toList());
         assertThat(bytes.values()).allMatch(sum -> sum > 0);
+        JsonNode story = json.path("story");
+        assertThat(story.path("salvaged").asLong()).as(story.toString()).isEqualTo(12);
+        assertThat(story.path("onBothClusters").asLong())
+                .isGreaterThan(1_500)
+                .isEqualTo(story.path("acknowledged").asLong() - 12);
+        assertThat(story.path("duplicates").asLong(-1)).isZero();
         assertThat(children()).isEqualTo(before);
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Ten switchovers back and forth with running clients. East has three brokers; west has transaction version 1. */
+/** Ten switchovers back and forth with running clients. East has three brokers; west has Kafka 4.1 and transaction version 1. */
 @Tag("switchover")
 final class SwitchoverUnderLoadIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -46,8 +46,8 @@ final class SwitchoverUnderLoadIT {
 
     @Test
     void noAcknowledgedRecordIsLostOrSkipped() throws Exception {
-        TwoSites sites =
-                TwoSites.start(CLUSTERS, shortSessions(), shortSessions().brokers(3));
+        TwoSites sites = TwoSites.start(
+                CLUSTERS, shortSessions().version("4.1.2"), shortSessions().brokers(3));
         try (Admin admin = sites.cluster("west").admin()) {
             FeatureUpdate one = new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
             admin.updateFeatures(Map.of("transaction.version", one), new UpdateFeaturesOptions())

@@ -93,7 +93,7 @@ final class Bench {
         }
     }
 
-    private static Path folder(Cleanup cleanup) {
+    static Path folder(Cleanup cleanup) {
         try {
             var folder = Files.createTempDirectory("kmirrord-bench");
             cleanup.folder(folder);

@@ -70,6 +70,9 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--latency", description = "Measure latency only, at round-trip times of 0 and 100 ms.")
     private boolean latency;
 
+    @Option(names = "--switchover", description = "Measure only the pause of a producer during switchovers.")
+    private boolean switchover;
+
     @Option(
             names = "--only",
             paramLabel = "TEXT",
@@ -117,13 +120,23 @@ public final class BenchCommand implements Callable<Integer> {
         if (latency && quick) {
             throw CliError.CONTRADICTION.with("--latency", "--quick");
         }
+        if (switchover && (latency || quick || !only.isEmpty())) {
+            throw CliError.CONTRADICTION.with("--switchover", latency ? "--latency" : quick ? "--quick" : "--only");
+        }
         var results = new Results(
                 Machine.describe(),
                 LocalDate.now(ZoneOffset.UTC).toString(),
                 new ArrayList<>(),
                 new ArrayList<>(),
+                new ArrayList<>(),
                 new ArrayList<>());
         var journal = new Journal(console, json, results);
+        if (!latency && !quick && only.isEmpty()) {
+            SwitchoverPause.run(journal, rounds);
+        }
+        if (switchover) {
+            return results;
+        }
         var extent = quick
                 ? new Extent(true, false, rounds, 4, megabytes * MEGA / 2, Duration.ofSeconds(5), Duration.ofSeconds(5))
                 : new Extent(

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** The results as tables of Markdown, and as charts. All figures are medians. */
@@ -22,7 +23,7 @@ record Report(Results results) {
 
     /** Returns the tables of everything that was measured, and what failed. */
     String tables() {
-        return Stream.of(throughputTables(), latencyTables(), failures())
+        return Stream.of(throughputTables(), latencyTables(), pauseTables(), failures())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("\n"));
     }
@@ -61,6 +62,30 @@ record Report(Results results) {
                 %s""".formatted(results.date(), results.machine(), latencies());
     }
 
+    private String pauseTables() {
+        Table table = new Table(SwitchoverPause.PARTITIONS + " partitions");
+        for (boolean cold : List.of(true, false)) {
+            double[] seconds = results.pauses().stream()
+                    .filter(pause -> pause.cold() == cold)
+                    .mapToDouble(pause -> pause.millis() / 1000.0)
+                    .sorted()
+                    .toArray();
+            if (seconds.length > 0) {
+                String row = cold ? "first switchover in each direction" : "later switchovers";
+                table.put(row, "count", seconds.length, 0)
+                        .put(row, "minimum", seconds[0], 1)
+                        .put(row, "median", Results.median(DoubleStream.of(seconds)), 1)
+                        .put(row, "maximum", seconds[seconds.length - 1], 1);
+            }
+        }
+        return results.pauses().isEmpty() ? "" : """
+                Measured on %s: %s.
+
+                Seconds from a send to its acknowledgement, for the slowest record of each switchover. The target is at most 5.
+
+                %s""".formatted(results.date(), results.machine(), table);
+    }
+
     private String failures() {
         return results.failures().isEmpty() ? "" : "### Failed\n\n* " + String.join("\n* ", results.failures()) + "\n";
     }
@@ -76,6 +101,9 @@ record Report(Results results) {
         }
         if (!results.reads().isEmpty()) {
             text = withSection(text, "latency", latencyTables());
+        }
+        if (!results.pauses().isEmpty()) {
+            text = withSection(text, "switchover", pauseTables());
         }
         Files.writeString(page, text);
     }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
@@ -12,7 +14,15 @@ import java.util.stream.DoubleStream;
  * @param date of the run
  * @param failures measurements that failed, each with its reason
  */
-record Results(String machine, String date, List<Copy> copies, List<Read> reads, List<String> failures) {
+record Results(
+        String machine, String date, List<Copy> copies, List<Read> reads, List<String> failures, List<Pause> pauses) {
+    Results {
+        // Absent in the file of an earlier release.
+        pauses = Objects.requireNonNullElseGet(pauses, ArrayList::new);
+    }
+
+    /** The longest time that a send took during one switchover. */
+    record Pause(boolean cold, long millis) {}
 
     /** One copy of a topic by one program. */
     record Copy(Case of, String copier, Speed speed) {}
@@ -34,7 +44,7 @@ record Results(String machine, String date, List<Copy> copies, List<Read> reads,
                 reads.stream().filter(read -> read.network().equals(network)).mapToDouble(figure));
     }
 
-    private static double median(DoubleStream values) {
+    static double median(DoubleStream values) {
         var sorted = values.sorted().toArray();
         var middle = sorted.length / 2;
         if (sorted.length % 2 == 1) {

@@ -8,6 +8,7 @@ import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.VersionProvider;
 import io.kmirrord.lab.site.Cleanup;
+import io.kmirrord.lab.site.ReversibleSite;
 import io.kmirrord.lab.site.Site;
 import io.kmirrord.lab.site.SiteOptions;
 import io.kmirrord.lab.site.SiteSpec;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Two clusters of real brokers, the whole workload mirrored and compared. */
+/** Two clusters of real brokers: the whole workload mirrored and compared, then the {@link Story}. */
 @Command(
         name = "demo",
         footer = {
@@ -37,9 +38,10 @@ import picocli.CommandLine.Option;
             "  mirrorctl demo --source-brokers 1 --destination-brokers 1"
         },
         description = {
-            "Mirrors a test workload locally and verifies the result.",
+            "Runs a mirror, a failover, a failback and a switchover locally.",
             "Starts a source and a destination cluster of real Kafka brokers on this machine, writes every kind of record batch, mirrors it, and compares the source with all replicas on the destination.",
-            "The exit code is 0 only if everything is equal. No process is left running."
+            "If the source is Kafka 4.1 or later, it then kills the source, fails one topic over, fails it back, and switches it over with a running producer.",
+            "The exit code is 0 only if everything is equal and no acknowledged record is lost. No process is left running."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)
@@ -97,7 +99,7 @@ public final class DemoCommand implements Callable<Integer> {
             try {
                 var report = run(spec, folder, cleanup);
                 console.result(output, report.print(output));
-                if (report.equal()) {
+                if (report.succeeded()) {
                     return ExitCode.OK;
                 }
                 keep(folder, cleanup);
@@ -119,7 +121,12 @@ public final class DemoCommand implements Callable<Integer> {
 
     private DemoReport run(SiteSpec spec, Path folder, Cleanup cleanup) {
         var begin = System.nanoTime();
-        var running = Site.start(spec, List.of(TOPICS), folder, cleanup, this::note);
+        Optional<ReversibleSite> reversible = spec.isReversible()
+                ? Optional.of(ReversibleSite.start(spec, List.of(TOPICS), folder, cleanup, this::note))
+                : Optional.empty();
+        Site running = reversible
+                .map(ReversibleSite::site)
+                .orElseGet(() -> Site.start(spec, List.of(TOPICS), folder, cleanup, this::note));
         var topics = write(running);
         note("starting " + Plural.of(running.destination().brokers().size(), "daemon"));
         var daemons = System.nanoTime();
@@ -128,12 +135,16 @@ public final class DemoCommand implements Callable<Integer> {
         var mirrored = millisSince(daemons);
         note("comparing source and replicas");
         var rows = new Comparison(running).compare(topics);
+        Console progress = new Console(console.err(), console.err());
+        Optional<Accounts> story =
+                reversible.map(clusters -> new Story(clusters, progress, Duration.ofSeconds(timeoutSeconds)).tell());
         return DemoReport.of(
                 spec.sourceVersion().toString(),
                 spec.destinationVersion().toString(),
                 millisSince(begin),
                 mirrored,
-                rows);
+                rows,
+                story.orElse(null));
     }
 
     private List<TopicReport> write(Site running) {

@@ -7,13 +7,15 @@ import io.kmirrord.cli.io.TextTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Output of the demo on stdout. Immutable.
  *
  * @param equal whether everything holds on every partition
- * @param elapsedMs from the start of the clusters to the end of the comparison
+ * @param elapsedMs from the start of the clusters to the end of the demo
  * @param mirroredInMs from the start of the daemons until the last partition was copied
+ * @param story null if the source cannot run the storage bridge
  */
 record DemoReport(
         boolean equal,
@@ -21,7 +23,8 @@ record DemoReport(
         String destinationKafkaVersion,
         long elapsedMs,
         long mirroredInMs,
-        List<PartitionRow> partitions) {
+        List<PartitionRow> partitions,
+        @Nullable Accounts story) {
 
     DemoReport {
         partitions = List.copyOf(partitions);
@@ -32,9 +35,14 @@ record DemoReport(
             String destinationVersion,
             long elapsedMs,
             long mirroredInMs,
-            List<PartitionRow> rows) {
+            List<PartitionRow> rows,
+            @Nullable Accounts story) {
         var equal = !rows.isEmpty() && rows.stream().allMatch(PartitionRow::equal);
-        return new DemoReport(equal, sourceVersion, destinationVersion, elapsedMs, mirroredInMs, rows);
+        return new DemoReport(equal, sourceVersion, destinationVersion, elapsedMs, mirroredInMs, rows, story);
+    }
+
+    boolean succeeded() {
+        return equal && (story == null || story.lost() == 0);
     }
 
     String print(OutputFormat format) {
@@ -81,6 +89,10 @@ record DemoReport(
                         + System.lineSeparator() + differences.stripTrailing();
         return System.lineSeparator()
                 + verdict
+                + System.lineSeparator()
+                + (story == null
+                        ? "No failback or switchover: the source is too old for the storage bridge."
+                        : story.summary())
                 + System.lineSeparator()
                 + String.format(
                         Locale.ROOT,

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Both clusters, running until the {@link Cleanup} they were started with is closed. */
@@ -63,16 +64,26 @@ public final class Site {
      */
     public static Site start(
             SiteSpec spec, Collection<String> topics, Path dir, Cleanup cleanup, Consumer<String> progress) {
+        return start(spec, topics, dir, cleanup, progress, Optional.empty());
+    }
+
+    /** @param reversible prepares each cluster, by name, for swapping roles with the other */
+    static Site start(
+            SiteSpec spec,
+            Collection<String> topics,
+            Path dir,
+            Cleanup cleanup,
+            Consumer<String> progress,
+            Optional<BiConsumer<String, KafkaClusterBuilder>> reversible) {
         var bridges = bridges(dir);
         var security = spec.secured()
-                ? Optional.of(new SiteSecurity(dir.resolve("security")))
+                ? Optional.of(new SiteSecurity(dir.resolve("security"), reversible.isPresent()))
                 : Optional.<SiteSecurity>empty();
         cleanup.folder(bridges.socketDir());
         progress.accept("starting the source: Kafka " + spec.sourceVersion() + ", "
                 + Plural.of(spec.sourceBrokers(), "broker"));
         var source = start(
-                KafkaCluster.builder()
-                        .name("source")
+                builder("source", reversible)
                         .version(spec.sourceVersion())
                         .brokers(spec.sourceBrokers())
                         .baseDir(dir.resolve("source")),
@@ -85,8 +96,7 @@ public final class Site {
                         : "")
                 + ", storage bridge in each node");
         var destination = start(
-                bridges.installIn(KafkaCluster.builder()
-                        .name("destination")
+                bridges.installIn(builder("destination", reversible)
                         .version(spec.destinationVersion())
                         .brokers(spec.destinationBrokers())
                         .dedicatedControllers(spec.dedicatedControllers())
@@ -105,6 +115,12 @@ public final class Site {
         }
     }
 
+    private static KafkaClusterBuilder builder(String name, Optional<BiConsumer<String, KafkaClusterBuilder>> prepare) {
+        KafkaClusterBuilder builder = KafkaCluster.builder().name(name);
+        prepare.ifPresent(change -> change.accept(name, builder));
+        return builder;
+    }
+
     private static CompletableFuture<KafkaCluster> start(
             KafkaClusterBuilder cluster, Optional<ClusterSecurity> security, Cleanup cleanup) {
         security.ifPresent(users -> users.addTo(cluster));
@@ -112,7 +128,7 @@ public final class Site {
                 () -> cluster.trackedBy(cleanup::process).start());
     }
 
-    private static Bridges bridges(Path dir) {
+    static Bridges bridges(Path dir) {
         try {
             return Bridges.ofThisBuild(dir);
         } catch (IllegalStateException e) {
@@ -128,11 +144,7 @@ public final class Site {
      * @throws CliException if a verb does not succeed
      */
     public void mirror(List<String> topics, Duration timeout, Console console) {
-        var settings = new HashMap<>(Map.of("summary.interval.ms", "2000", "discovery.interval.ms", "1000"));
-        security.ifPresent(users -> settings.putAll(users.daemons()));
-        var started = new Daemons(destination, bridges, dir.resolve("daemons"), JavaCommand.ownClassPath(), settings);
-        cleanup.process(started);
-        daemons = Optional.of(started.start());
+        daemons = Optional.of(startDaemons(destination, bridges, "daemons"));
         var replicas = Math.min(3, destination.brokers().size());
         verb(
                 console,
@@ -145,9 +157,21 @@ public final class Site {
         verb(console, "start", MIRROR, "--topics", String.join(",", topics), "--timeout", timeout.toSeconds() + "s");
     }
 
+    Daemons startDaemons(KafkaCluster cluster, Bridges installed, String folder) {
+        var settings = new HashMap<>(Map.of("summary.interval.ms", "2000", "discovery.interval.ms", "1000"));
+        security.ifPresent(users -> settings.putAll(users.daemons()));
+        var started = new Daemons(cluster, installed, dir.resolve(folder), JavaCommand.ownClassPath(), settings);
+        cleanup.process(started);
+        return started.start();
+    }
+
+    Optional<SiteSecurity> security() {
+        return security;
+    }
+
     private void verb(Console console, String... arguments) {
-        var all = new ArrayList<>(security.map(users ->
-                        List.of("--command-config", users.operatorFile().toString()))
+        var all = new ArrayList<>(security.map(users -> List.of(
+                        "--command-config", users.operatorFile(destination).toString()))
                 .orElseGet(() -> List.of("--bootstrap-server", destination.bootstrapServers())));
         all.addAll(List.of(arguments));
         console.note("mirrorctl " + String.join(" ", arguments));

@@ -35,13 +35,14 @@ public final class SiteSecurity {
     private static final String MIRROR = "mirror";
     private static final String OPERATOR = "mirror-operator";
     private static final String VIEWER = "mirror-viewer";
-    private static final String APPLICATION = "app";
+    static final String APPLICATION = "app";
     /** Prefix of topic names in the guide. */
     private static final String GUIDE_TOPICS = "orders-";
 
     private final Path dir;
     private final ClusterSecurity source;
     private final ClusterSecurity destination;
+    private final boolean reversible;
     private final List<ClientFile> files = new ArrayList<>();
 
     /**
@@ -52,12 +53,16 @@ public final class SiteSecurity {
      */
     public record ClientFile(String user, String cluster, String file, String use) {}
 
-    /** @param dir folder of certificates and passwords, made here */
-    SiteSecurity(Path dir) {
+    /**
+     * @param dir folder of certificates and passwords, made here
+     * @param reversible whether each cluster also gets the other's users, with the same passwords
+     */
+    SiteSecurity(Path dir, boolean reversible) {
         this.dir = dir;
+        this.reversible = reversible;
         var authority = CertificateAuthority.create(dir);
         source = new ClusterSecurity("source", authority);
-        destination = new ClusterSecurity("destination", authority);
+        destination = reversible ? source : new ClusterSecurity("destination", authority);
     }
 
     ClusterSecurity source() {
@@ -79,7 +84,13 @@ public final class SiteSecurity {
         source.admit(from, List.of(MIRROR, APPLICATION), atSource);
         destination.admit(
                 to, List.of(DAEMONS, OPERATOR, VIEWER, APPLICATION), rights("destination-rights.txt", topics));
-        profile(from, topics);
+        profile(PROFILE, from, topics);
+        if (reversible) {
+            source.admit(from, List.of(DAEMONS, OPERATOR), rights("destination-rights.txt", topics));
+            destination.admit(to, List.of(MIRROR), rights("source-rights.txt", topics));
+            profile(to.name(), to, topics);
+            file(source, from, OPERATOR, "mirrorctl, all commands");
+        }
         file(source, from, APPLICATION, "reads and writes topics");
         file(destination, to, APPLICATION, "reads topics, and writes them after a failover");
         file(destination, to, OPERATOR, "mirrorctl, all commands");
@@ -87,11 +98,11 @@ public final class SiteSecurity {
     }
 
     /** Writes the source profile of the daemons, with the password in a file of its own. */
-    private void profile(KafkaCluster from, Collection<String> topics) {
+    private void profile(String name, KafkaCluster from, Collection<String> topics) {
         var profiles = dir.resolve(PROFILES);
-        var password = SecretFile.write(dir.resolve("source-" + MIRROR + ".password"), source.password(MIRROR));
+        var password = SecretFile.write(dir.resolve(from.name() + "-" + MIRROR + ".password"), source.password(MIRROR));
         SecretFile.write(
-                profiles.resolve(PROFILE + ".properties"),
+                profiles.resolve(name + ".properties"),
                 Map.of(
                         "bootstrap.servers",
                         from.bootstrapServers(),
@@ -165,7 +176,7 @@ public final class SiteSecurity {
         return settings;
     }
 
-    Path operatorFile() {
-        return dir.resolve("destination-" + OPERATOR + ".properties");
+    Path operatorFile(KafkaCluster cluster) {
+        return dir.resolve(cluster.name() + "-" + OPERATOR + ".properties");
     }
 }

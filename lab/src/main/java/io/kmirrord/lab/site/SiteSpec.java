@@ -67,6 +67,11 @@ public record SiteSpec(
         return new SiteSpec(source, sourceBrokers, destination, destinationBrokers, dedicatedControllers, secured);
     }
 
+    /** Returns whether the source can run the storage bridge, and so become a destination. */
+    public boolean isReversible() {
+        return Versions.DESTINATIONS.stream().anyMatch(line -> sameLine(line, sourceVersion));
+    }
+
     private static boolean sameLine(KafkaVersion a, KafkaVersion b) {
         return a.major() == b.major() && a.minor() == b.minor();
     }

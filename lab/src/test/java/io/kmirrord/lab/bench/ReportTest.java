@@ -27,7 +27,8 @@ final class ReportTest {
                     copy(Case.base(Network.FAR), Kmirrord.NAME, 90, 2),
                     copy(Case.base(Network.FAR), Kmirrord.NAME, 60, 2)),
             List.of(new Read(Network.NEAR, new Latency(1.26, 8), new Latency(2, 9))),
-            List.of("1 MB records: no memory"));
+            List.of("1 MB records: no memory"),
+            List.of());
 
     @TempDir
     Path dir;
@@ -88,11 +89,22 @@ final class ReportTest {
         Path page = Files.copy(Path.of("..", "docs", "performance.md"), dir.resolve("performance.md"));
         new Report(RESULTS).writeTo(dir);
         Read later = new Read(Network.FAR, new Latency(50, 60), new Latency(70, 90));
-        new Report(new Results("8 × processor", "2026-12-25", List.of(), List.of(later), List.of())).writeTo(dir);
+        new Report(new Results("8 × processor", "2026-12-25", List.of(), List.of(later), List.of(), List.of()))
+                .writeTo(dir);
         assertThat(page)
                 .content()
                 .contains("2 × processor", "| 1 KB random, 4 partitions, 0 ms | 120 | 60 |\n")
                 .contains("8 × processor", "| 100 ms | 50.0 | 60.0 | 70.0 | 90.0 | 1.50 |\n")
                 .doesNotContain("| 0 ms | 1.3 |");
+    }
+
+    @Test
+    void coldAndWarmSwitchoversAreReportedSeparately() {
+        List<Results.Pause> pauses = List.of(
+                new Results.Pause(true, 9_000), new Results.Pause(false, 3_000), new Results.Pause(false, 2_000));
+        assertThat(new Report(new Results("machine", "2026-12-26", List.of(), List.of(), List.of(), pauses)).tables())
+                .contains(
+                        "| first switchover in each direction | 1 | 9.0 | 9.0 | 9.0 |",
+                        "| later switchovers | 2 | 2.0 | 2.5 | 3.0 |");
     }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.testkit.junit.Golden;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class DemoReportTest {
@@ -27,7 +29,7 @@ final class DemoReportTest {
             List.of("demo-compacted-1 offset 88 MISSING_BATCH: source-1 has [88, 89], destination-2 has no batch"));
 
     private static DemoReport report(PartitionRow... rows) {
-        return DemoReport.of("3.9.2", "4.4.0", 65_432, 12_345, List.of(rows));
+        return DemoReport.of("3.9.2", "4.4.0", 65_432, 12_345, List.of(rows), null);
     }
 
     @Test
@@ -65,5 +67,19 @@ final class DemoReportTest {
     @Test
     void nothingComparedIsNotEqual() {
         assertThat(report().equal()).isFalse();
+    }
+
+    @Test
+    void aRecordThatIsNeitherOnBothClustersNorSalvagedFailsTheDemo() {
+        Accounts accounts = Accounts.of(
+                Set.of("kept", "twice", "saved", "half", "gone"),
+                Set.of("saved"),
+                List.of(List.of("kept", "twice", "twice", "half"), List.of("kept", "twice")),
+                Duration.ofMillis(1_250));
+        DemoReport report = new DemoReport(true, "4.4.0", "4.4.0", 1, 1, List.of(), accounts);
+
+        assertThat(accounts).isEqualTo(new Accounts(5, 2, 1, 2, 1, 1_250));
+        assertThat(report.succeeded()).isFalse();
+        assertThat(report.print(OutputFormat.TABLE)).contains("1 were salvaged and 2 are lost; 1 duplicate.");
     }
 }

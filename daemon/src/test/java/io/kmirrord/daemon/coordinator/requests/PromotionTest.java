@@ -121,6 +121,36 @@ final class PromotionTest {
         assertThat(site.groups.committed("g", A0)).isEqualTo(new CommittedOffset(80, 3, ""));
     }
 
+    private RecordValue.Outcome switchover(boolean fenced, long stoppedMs) {
+        return outcome(
+                new DaemonRequest.SwitchoverCheck(List.of(), fenced, false, stoppedMs, site.clock.get() + 8_000));
+    }
+
+    @Test
+    void anOpenTransactionDelaysASwitchoverOnlyOnceTheSourceIsFenced() {
+        source.fake().openTransaction(A0, 40);
+        assertThat(switchover(false, PromotionCheck.BEFORE_STOP).done()).isTrue();
+
+        site.queue.repeat(() -> site.clock.addAndGet(400), Duration.ofMillis(100));
+        assertThat(left(switchover(true, PromotionCheck.BEFORE_STOP))).contains("a-0 has an open transaction");
+    }
+
+    @Test
+    void aSwitchoverDoesNotFenceTheSourceOfAMirrorThatLags() {
+        site.groups.log(A1, 0, 70);
+        site.queue.repeat(() -> site.clock.addAndGet(200), Duration.ofMillis(100));
+        assertThat(left(switchover(false, PromotionCheck.BEFORE_STOP))).contains("a-1 is 30 offsets behind");
+    }
+
+    @Test
+    void aCommitAfterTheStopOfASwitchoverIsOnlyReported() {
+        stop();
+        source.fake().commit("g", A0, new CommittedOffset(80, 3, ""));
+        RecordValue.Outcome outcome = switchover(true, STOPPED_MS);
+        assertThat(outcome.done()).as(outcome.message()).isTrue();
+        assertThat(outcome.details().get(PromotionCheck.NOTES)).contains("group g", "may read records again");
+    }
+
     @Test
     void theRequestOfAnEarlierMirrorctlGetsTheSameChecks() {
         site.source.topic("b", B, 0);

@@ -7,6 +7,7 @@ import io.kmirrord.bridge.kafka.line44.Line44;
 import io.kmirrord.bridge.wire.Fence;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -54,6 +55,21 @@ final class GateTest {
             assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT)).isNull();
             fence(new Uuid(1, 2), "v1;dr;1;MIRRORING;-1;");
             assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT)).isNull();
+        }
+    }
+
+    @Test
+    void aHoldStopsRecordsFromClosedOnAndNeverMarkers() throws IOException {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Fence.RESOURCE_NAME);
+        try (RealLog real = new RealLog(dir, "orders")) {
+            for (String step : List.of("DRAINING", "CLOSED", "COMMITTED", "RELEASED")) {
+                Map<String, String> hold = Map.of("kmirrord.hold." + RealLog.TOPIC_ID, "v1;1;" + step + ";0;dr;east;");
+                fences.load(new ConfigurationsImage(Map.of(resource, new ConfigurationImage(resource, hold))));
+                assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT) instanceof NotEnoughReplicasException)
+                        .as(step)
+                        .isEqualTo(step.startsWith("C"));
+                assertThat(gate.decide(real.log, 1, AppendOrigin.COORDINATOR)).isNull();
+            }
         }
     }
 

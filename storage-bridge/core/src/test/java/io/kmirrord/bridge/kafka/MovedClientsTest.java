@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.network.ClientInformation;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class MovedClientsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "EXTERNAL, ada, shop, true",
+        "INTERNAL, app, shop, true",
+        "EXTERNAL, ada, , true",
+        "INTERNAL, ada, shop, false",
+        "OTHER, ada, shop, false",
+        "EXTERNAL, app, kmirrord-west, false",
+        "EXTERNAL, app, kmirrord-mirrorctl, false"
+    })
+    void theInterBrokerListenerAndOwnClientsStay(
+            String listener, String user, @Nullable String clientId, boolean moved) {
+        RequestContext context = new RequestContext(
+                new RequestHeader(ApiKeys.METADATA, (short) 13, clientId, 1),
+                "1",
+                InetAddress.getLoopbackAddress(),
+                new KafkaPrincipal("User", user),
+                new ListenerName(listener),
+                SecurityProtocol.PLAINTEXT,
+                ClientInformation.EMPTY,
+                false);
+        assertThat(MovedClients.isMoved(context, Set.of("EXTERNAL", "INTERNAL", "User:app"), "INTERNAL"))
+                .isEqualTo(moved);
+    }
+
+    @Test
+    void requestsOfReplicationAndOfCoordinatorsAreNeverRejected() {
+        assertThat(Stream.of(
+                        ApiKeys.FETCH,
+                        ApiKeys.OFFSET_FOR_LEADER_EPOCH,
+                        ApiKeys.WRITE_TXN_MARKERS,
+                        ApiKeys.ADD_PARTITIONS_TO_TXN))
+                .noneMatch(key -> MovedClients.isRejected(key, key.latestVersion()));
+        assertThat(MovedClients.isRejected(ApiKeys.ADD_PARTITIONS_TO_TXN, (short) 3))
+                .isTrue();
+    }
+}
