@@ -2,6 +2,7 @@
 package io.kmirrord.cli.failback;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.hold.MovedList;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,10 +23,11 @@ import java.util.stream.Stream;
 /**
  * The holds of a switchover's source. Immutable.
  *
- * @param holds by topic id
+ * @param holds those that are not released, by topic id
+ * @param lastAttempt the highest attempt of any hold
  * @param listeners whose clients can be moved
  */
-public record SourceHolds(Map<UUID, Hold> holds, Set<String> listeners) {
+public record SourceHolds(Map<UUID, Hold> holds, long lastAttempt, Set<String> listeners) {
     /**
      * Reads the daemons' responses to a request without topics.
      *
@@ -33,6 +36,7 @@ public record SourceHolds(Map<UUID, Hold> holds, Set<String> listeners) {
     public static SourceHolds of(Collection<RecordValue.Outcome> responses) {
         Map<UUID, Hold> holds = new HashMap<>();
         Set<String> listeners = new TreeSet<>();
+        LongSummaryStatistics attempts = new LongSummaryStatistics();
         for (RecordValue.Outcome response : responses) {
             response.details().forEach((key, value) -> {
                 List<String> items = Stream.of(value.split(",", -1))
@@ -42,24 +46,23 @@ public record SourceHolds(Map<UUID, Hold> holds, Set<String> listeners) {
                     listeners.addAll(items);
                 } else {
                     Hold hold = Hold.parse(key);
+                    attempts.accept(hold.attempt());
                     items.forEach(id -> holds.put(UUID.fromString(id), hold));
                 }
             });
         }
-        return new SourceHolds(holds, listeners);
+        return new SourceHolds(holds, attempts.getMax(), listeners);
     }
 
     /** Returns an attempt above all earlier ones, also if this host's clock is late. */
     public long nextAttempt(long nowMs) {
-        return Math.max(
-                nowMs, holds.values().stream().mapToLong(Hold::attempt).max().orElse(0) + 1);
+        return Math.max(nowMs, lastAttempt + 1);
     }
 
-    /** Returns the holds of a mirror that have an effect, by topic id. */
+    /** Returns the holds of a mirror, by topic id. */
     public Map<UUID, Hold> of(String mirror) {
         return holds.entrySet().stream()
-                .filter(one ->
-                        one.getValue().mirror().equals(mirror) && one.getValue().step() != Hold.Step.RELEASED)
+                .filter(one -> one.getValue().mirror().equals(mirror))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
@@ -94,6 +97,12 @@ public record SourceHolds(Map<UUID, Hold> holds, Set<String> listeners) {
                         "accepted: one authenticated principal as Kafka's ACLs name it, such as User:orders");
             }
             clients.add(principal);
+        }
+        int length = MovedList.toText(List.copyOf(clients)).length();
+        if (length > MovedList.MAX_TEXT) {
+            throw CliError.BAD_CLIENTS.with(
+                    principals.size() + " principals",
+                    "their names take " + length + " characters; accepted: up to " + MovedList.MAX_TEXT);
         }
         return List.copyOf(clients);
     }

@@ -55,10 +55,7 @@ public record SwitchoverPlan(
         source.requireSourceOf(forward, CliError.NO_SWITCHOVER);
         Direction direction =
                 Direction.afterSwitchover(destination, source, selected(forward, patterns, destination, source));
-        direction.leftOut().stream().findFirst().ifPresent(topic -> {
-            throw CliError.NO_SWITCHOVER.withRemedy(
-                    topic.remedy(), mirror, "topic " + topic.topic() + ": " + topic.reason());
-        });
+        requireComplete(mirror, direction, CliError.NO_SWITCHOVER);
         SortedMap<String, UUID> open = new TreeMap<>();
         SortedMap<String, UUID> committed = new TreeMap<>();
         for (MirrorTopic topic : direction.pending()) {
@@ -74,7 +71,15 @@ public record SwitchoverPlan(
                 committed.put(topic.name(), topicId);
             }
         }
-        requireCount(mirror, direction.pending().size() + direction.following().size());
+        if (open.isEmpty() && committed.isEmpty() && !direction.following().isEmpty()) {
+            throw CliError.NO_SWITCHOVER.withRemedy(
+                    "to make " + source.name() + " the source, run `mirrorctl --cluster " + source.name()
+                            + " switchover "
+                            + direction.following().get(0).mirror().mirror() + "`",
+                    mirror,
+                    "it was failed over, and " + source.name() + " already mirrors " + destination.name());
+        }
+        requireCount(mirror, open.size() + committed.size());
         List<String> mirrored = Direction.names(
                 direction.pending().stream().filter(MirrorTopic::isFollowing).toList());
         return new SwitchoverPlan(
@@ -84,6 +89,12 @@ public record SwitchoverPlan(
                 open,
                 committed,
                 mirrored);
+    }
+
+    private static void requireComplete(String mirror, Direction direction, CliError error) {
+        direction.leftOut().stream().findFirst().ifPresent(topic -> {
+            throw error.withRemedy(topic.remedy(), mirror, "topic " + topic.topic() + ": " + topic.reason());
+        });
     }
 
     /** A stopped topic that was excluded or deleted is no longer part of the mirror. */
@@ -146,8 +157,9 @@ public record SwitchoverPlan(
     public ReverseMirror reverse(Side destination, Side source, String profile) {
         List<String> topics = new ArrayList<>(direction.topics());
         topics.addAll(Direction.names(direction.following()));
-        return ReverseMirror.of(
-                Direction.afterSwitchover(destination, source, topics), profile, CliError.NO_SWITCHOVER);
+        Direction now = Direction.afterSwitchover(destination, source, topics);
+        requireComplete(mirror, now, CliError.SWITCHOVER_INCOMPLETE);
+        return ReverseMirror.of(now, profile, CliError.SWITCHOVER_INCOMPLETE);
     }
 
     /** Returns the ids of all topics that have a hold, or will have one. */

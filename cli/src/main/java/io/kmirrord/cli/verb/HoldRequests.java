@@ -35,6 +35,13 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
         ANY
     }
 
+    /** The fields of a {@link DaemonRequest.HoldRequest} that are the same for all nodes. */
+    record Write(List<UUID> topicIds, Hold hold, List<String> moved, boolean force) {
+        static Write of(List<UUID> topicIds, Hold hold) {
+            return new Write(topicIds, hold, List.of(), false);
+        }
+    }
+
     /** A request that did not succeed. It may have taken effect all the same. */
     static final class FailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -61,8 +68,8 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
             throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, "on " + source.name() + ", " + problem);
         });
         try {
-            Hold none = new Hold(0, Hold.Step.RELEASED, 0, verb.mirror, "", List.of());
-            return SourceHolds.of(put(List.of(), none, false, quorum, timeout, "nothing was changed"));
+            Hold none = new Hold(0, Hold.Step.RELEASED, 0, verb.mirror, "");
+            return SourceHolds.of(put(Write.of(List.of(), none), quorum, timeout, "nothing was changed"));
         } catch (FailedException | IllegalArgumentException e) {
             throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, e.getMessage());
         }
@@ -91,13 +98,12 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
      * @param interrupted said if the operator interrupts the wait
      * @throws FailedException if a daemon of the quorum rejects the request or does not respond
      */
-    Collection<RecordValue.Outcome> put(
-            List<UUID> topicIds, Hold hold, boolean force, Quorum quorum, Duration timeout, String interrupted) {
+    Collection<RecordValue.Outcome> put(Write write, Quorum quorum, Duration timeout, String interrupted) {
         return source.change(state -> {
             Waiter waiter = new Waiter(state, verb.context().clock(), timeout, true, verb.progress(""), interrupted);
             long expiresMs = verb.daemonsNowMs(state) + timeout.toMillis();
-            IntFunction<DaemonRequest> request =
-                    node -> new DaemonRequest.HoldRequest(node, topicIds, hold.toText(), force, expiresMs);
+            IntFunction<DaemonRequest> request = node -> new DaemonRequest.HoldRequest(
+                    node, write.topicIds(), write.hold().toText(), write.moved(), write.force(), expiresMs);
             Map<Integer, RecordValue.Outcome> responses = new TreeMap<>();
             Set<Integer> nodes = state.brokers();
             do {

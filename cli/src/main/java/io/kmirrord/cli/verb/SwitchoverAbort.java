@@ -6,6 +6,7 @@ import io.kmirrord.cli.cluster.TopicLookup;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.verb.HoldRequests.Quorum;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -39,9 +41,9 @@ record SwitchoverAbort(MirrorVerb verb, ClusterPair pair, ChangeOptions change, 
         }
         List<String> notes = new ArrayList<>();
         if (!held.isEmpty()) {
-            checkDestination(held, notes);
+            checkDestination(held).ifPresent(notes::add);
         }
-        boolean committed = held.values().stream().anyMatch(hold -> !hold.isPending());
+        boolean committed = isCommitted(held);
         if (committed && !force) {
             throw CliError.NO_ABORT.withRemedy(
                     "run the switchover again to complete it. If " + pair.here().name()
@@ -54,7 +56,10 @@ record SwitchoverAbort(MirrorVerb verb, ClusterPair pair, ChangeOptions change, 
                 : List.of("make " + Plural.of(held.size(), "topic") + " writable on "
                         + pair.peer().name() + " again");
         if (!change.dryRun() && !held.isEmpty()) {
-            agreement.require(verb, VERB, committed ? steps : List.of());
+            agreement.require(
+                    verb,
+                    VERB,
+                    committed ? Stream.concat(steps.stream(), notes.stream()).toList() : List.of());
             release(requests, held, committed);
             notes.add("aborted: the topics are writable on " + pair.peer().name());
         }
@@ -70,24 +75,37 @@ record SwitchoverAbort(MirrorVerb verb, ClusterPair pair, ChangeOptions change, 
         }
     }
 
-    /** Drops the holds of another destination's mirror with the same name, and rejects a destination that has been opened. */
-    private void checkDestination(Map<UUID, Hold> held, List<String> notes) {
+    private static boolean isCommitted(Map<UUID, Hold> held) {
+        return held.values().stream().anyMatch(hold -> !hold.isPending());
+    }
+
+    /**
+     * Drops the holds of another destination's mirror with the same name, and rejects a destination that has been opened.
+     *
+     * @return a warning if the destination cannot be read
+     */
+    private Optional<String> checkDestination(Map<UUID, Hold> held) {
         List<MirrorSnapshot> mirrors;
         try {
             mirrors = pair.here().mirrors();
             String destination = pair.here().look(TopicLookup::clusterId);
             held.values().removeIf(hold -> !hold.destination().equals(destination));
         } catch (CliException e) {
-            notes.add(pair.here().name() + " was not checked; if it is writable, keep all clients away from it: "
-                    + e.detail());
-            return;
+            // A destination that denies access is not lost.
+            if (isCommitted(held) && e.exitCode() != ExitCode.UNREACHABLE && e.exitCode() != ExitCode.TIMEOUT) {
+                throw e;
+            }
+            return Optional.of(pair.here().name()
+                    + " was not checked; if it is writable, keep all clients away from it: " + e.detail());
         }
         List<MirrorSnapshot> forward =
                 mirrors.stream().filter(one -> one.mirror().equals(verb.mirror)).toList();
-        if (ids(forward, true).stream().anyMatch(held::containsKey)) {
+        if ((forward.isEmpty() && !held.isEmpty())
+                || ids(forward, true).stream().anyMatch(held::containsKey)) {
             throw CliError.NO_ABORT.with(
                     verb.mirror, pair.here().name() + " has been opened, so both clusters would be writable");
         }
+        return Optional.empty();
     }
 
     private static Set<UUID> ids(List<MirrorSnapshot> mirrors, boolean stopped) {
@@ -102,12 +120,10 @@ record SwitchoverAbort(MirrorVerb verb, ClusterPair pair, ChangeOptions change, 
         // The same attempt, so that its command finds out that it was aborted, and a later command is not aborted
         // unseen.
         long attempt = held.values().stream().mapToLong(Hold::attempt).max().orElseThrow();
-        Hold released = new Hold(attempt, Hold.Step.RELEASED, 0, verb.mirror, "", List.of());
+        Hold released = new Hold(attempt, Hold.Step.RELEASED, 0, verb.mirror, "");
         try {
             requests.put(
-                    List.copyOf(held.keySet()),
-                    released,
-                    force,
+                    new HoldRequests.Write(List.copyOf(held.keySet()), released, List.of(), force),
                     Quorum.ANY,
                     change.timeout(),
                     "run the same command again");

@@ -38,6 +38,6 @@ final class SwitchoverOptions {
     @Option(
             names = "--confirm-consumers",
             description =
-                    "Proceed although a group has members on the destination, where its offsets cannot be synced.")
+                    "Proceed although a group keeps its own offsets on the destination, because it has members or is ahead there.")
     boolean confirmConsumers;
 }

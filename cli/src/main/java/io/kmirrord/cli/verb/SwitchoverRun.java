@@ -18,6 +18,7 @@ import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.verb.HoldRequests.Quorum;
+import io.kmirrord.cli.verb.HoldRequests.Write;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -85,7 +86,7 @@ final class SwitchoverRun {
 
     /** Runs the checks, prints the steps, and returns the exit code. */
     int preview() {
-        SourceHolds holds = requests.read(Quorum.ALL, change.timeout());
+        SourceHolds holds = requests.read(Quorum.ANY, change.timeout());
         List<String> clients = holds.clients(options.listeners, options.principals);
         return ready(plan(holds, patterns), holds)
                 .map(plan -> verb.print(new ChangeReport(
@@ -101,7 +102,7 @@ final class SwitchoverRun {
 
     /** Runs the remaining steps, prints the result, and returns the exit code. */
     int carryOut(Confirmation agreement) {
-        SourceHolds holds = requests.read(Quorum.ALL, change.timeout());
+        SourceHolds holds = requests.read(Quorum.ANY, change.timeout());
         List<String> clients = holds.clients(options.listeners, options.principals);
         SwitchoverPlan first = plan(holds, patterns);
         agreement.require(verb, VERB, first.steps(clients));
@@ -113,14 +114,14 @@ final class SwitchoverRun {
                 + change.timeout().plus(GRACE).toMillis();
         String destination = plan.direction().active().clusterId();
         long attempt = holds.nextAttempt(verb.context().clock().millis());
-        close(plan, new Hold(attempt, Hold.Step.DRAINING, expiresMs, verb.mirror, destination, List.of()));
+        close(plan, new Hold(attempt, Hold.Step.DRAINING, expiresMs, verb.mirror, destination));
         Stamp stamp = verb.context().stamp();
         ChangeReport opened = open(plan, stamp);
         if (opened.exitCode() != ExitCode.OK) {
             return verb.print(opened.with(List.of("what to do: " + AGAIN), plan.roles()));
         }
-        move(plan, new Hold(attempt + 1, Hold.Step.COMMITTED, expiresMs, verb.mirror, destination, clients));
-        compare(stamp);
+        move(plan, new Hold(attempt + 1, Hold.Step.COMMITTED, expiresMs, verb.mirror, destination), clients);
+        compare(plan, stamp);
         return reverse(plan, clients);
     }
 
@@ -140,6 +141,8 @@ final class SwitchoverRun {
         if (plan.open().isEmpty()) {
             return Optional.of(plan);
         }
+        // Only a new hold needs every daemon. After the commit, a dead one must not keep the destination closed.
+        requests.read(Quorum.ALL, change.timeout());
         checks.requireCoordinator();
         if (!pair.peer().change(source -> new Reversal(verb, VERB, change, source, plan.reverse()).check())) {
             return Optional.empty();
@@ -168,9 +171,9 @@ final class SwitchoverRun {
         Optional<String> problem;
         try {
             step("waiting for open transactions on " + pair.peer().name());
-            requests.put(topicIds, hold, false, Quorum.ALL, left.get(), interrupted);
+            requests.put(Write.of(topicIds, hold), Quorum.ALL, left.get(), interrupted);
             step("closing " + pair.peer().name());
-            requests.put(topicIds, hold.at(Hold.Step.CLOSED), false, Quorum.ALL, left.get(), interrupted);
+            requests.put(Write.of(topicIds, hold.at(Hold.Step.CLOSED)), Quorum.ALL, left.get(), interrupted);
             step("replicating the remaining records and group offsets");
             SwitchoverChecks.Result result =
                     checks.run(plan.mirrored(), true, PromotionCheck.BEFORE_STOP, left.get(), interrupted);
@@ -178,7 +181,9 @@ final class SwitchoverRun {
             problem = result.problem();
             if (problem.isEmpty()) {
                 step("committing");
-                requests.put(topicIds, hold.at(Hold.Step.COMMITTED), false, Quorum.ANY, change.timeout(), AGAIN);
+                // Includes those of an earlier run, which may have been aborted by force since they were read.
+                requests.put(
+                        Write.of(plan.topicIds(), hold.at(Hold.Step.COMMITTED)), Quorum.ANY, change.timeout(), AGAIN);
             }
         } catch (HoldRequests.FailedException e) {
             problem = Optional.of(String.valueOf(e.getMessage()));
@@ -195,9 +200,7 @@ final class SwitchoverRun {
         step("reopening " + pair.peer().name());
         try {
             requests.put(
-                    List.copyOf(plan.open().values()),
-                    hold.at(Hold.Step.RELEASED),
-                    false,
+                    Write.of(List.copyOf(plan.open().values()), hold.at(Hold.Step.RELEASED)),
                     Quorum.ANY,
                     change.timeout(),
                     AGAIN);
@@ -232,29 +235,24 @@ final class SwitchoverRun {
     }
 
     /** Also runs without clients, which ends the move that an earlier run requested. */
-    private void move(SwitchoverPlan plan, Hold hold) {
-        if (plan.topicIds().isEmpty() && !hold.moved().isEmpty()) {
-            throw CliError.NO_SWITCHOVER.withRemedy(
-                    "restart the clients instead",
-                    verb.mirror,
-                    "clients can be moved only after a switchover, and these topics were failed back");
-        }
+    private void move(SwitchoverPlan plan, Hold hold, List<String> clients) {
         step(pair.here().name() + " is writable");
-        incomplete(() -> requests.put(plan.topicIds(), hold, false, Quorum.ANY, change.timeout(), AGAIN));
+        incomplete(() ->
+                requests.put(new Write(plan.topicIds(), hold, clients, false), Quorum.ANY, change.timeout(), AGAIN));
     }
 
     /** Provides the evidence for the report, and finds topics that were created on the source meanwhile. */
-    private void compare(Stamp stopped) {
+    private void compare(SwitchoverPlan plan, Stamp stopped) {
         SwitchoverChecks.Result result =
                 incomplete(() -> checks.run(patterns.texts(), true, stopped.nowMs(), change.timeout(), AGAIN));
         notes.addAll(result.notes());
-        result.problem()
-                .ifPresentOrElse(
-                        problem -> {
-                            details.put(ChangeReport.LEFT_BEHIND, problem);
-                            notes.add("what to do: resolve what is listed, then " + AGAIN);
-                        },
-                        () -> details.put("records lost", "0"));
+        if (result.problem().isPresent()) {
+            details.put(ChangeReport.LEFT_BEHIND, result.problem().get());
+            notes.add("what to do: resolve what is listed, then " + AGAIN);
+        } else if (plan.direction().started().isEmpty()) {
+            // A topic that is already mirrored back can no longer be compared.
+            details.put("records lost", "0");
+        }
     }
 
     private int reverse(SwitchoverPlan planned, List<String> clients) {
@@ -262,8 +260,8 @@ final class SwitchoverRun {
                 + pair.peer().name());
         // Planned again, because the patterns of the reverse mirror must not match a topic that was started meanwhile.
         ClusterPair.Sides sides = incomplete(pair::read);
-        ReverseMirror reverse = incomplete(() -> planned.reverse(
-                sides.here(), sides.peer(), options.source.orElse(pair.here().name())));
+        ReverseMirror reverse = planned.reverse(
+                sides.here(), sides.peer(), options.source.orElse(pair.here().name()));
         details.putAll(planned.roles());
         notes.add(
                 clients.isEmpty()

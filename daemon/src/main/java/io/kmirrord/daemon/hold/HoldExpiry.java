@@ -4,6 +4,7 @@ package io.kmirrord.daemon.hold;
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.settings.Printable;
@@ -46,7 +47,7 @@ record HoldExpiry(HoldCalls calls, LongSupplier nowMs) {
                         Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
         pending.forEach((hold, topicIds) -> {
             if (hold.expiresMs() <= nowMs.getAsLong()) {
-                calls.put(topicIds, hold.at(Hold.Step.RELEASED), false);
+                calls.put(new Request.PutHold(topicIds, hold.at(Hold.Step.RELEASED), List.of(), false));
                 LOG.warn(
                         "the switchover of mirror {} was not completed in time; its topics accept writes on this cluster again",
                         Printable.line(hold.mirror()));

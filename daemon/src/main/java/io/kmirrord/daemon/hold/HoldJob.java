@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.hold;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.settings.Plural;
@@ -9,6 +10,7 @@ import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest.HoldRequest;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +43,7 @@ final class HoldJob {
         try {
             Hold hold = Hold.parse(request.hold());
             if (offset < 0) {
-                offset = calls.put(request.topicIds(), hold, request.force());
+                offset = calls.put(new Request.PutHold(request.topicIds(), hold, request.moved(), request.force()));
             }
             Response.Holds seen = calls.describe(request.topicIds());
             Optional<String> waiting = seen.viewOffset() < offset
@@ -93,7 +95,11 @@ final class HoldJob {
         }
         Map<String, String> details = new HashMap<>();
         if (request.topicIds().isEmpty()) {
+            seen.holds().values().stream()
+                    .max(Comparator.comparingLong(Hold::attempt))
+                    .ifPresent(latest -> details.put(latest.toText(), ""));
             seen.holds().entrySet().stream()
+                    .filter(one -> one.getValue().step() != Hold.Step.RELEASED)
                     .collect(Collectors.groupingBy(
                             Map.Entry::getValue,
                             Collectors.mapping(one -> one.getKey().toString(), Collectors.joining(","))))

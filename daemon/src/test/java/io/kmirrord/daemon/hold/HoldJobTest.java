@@ -4,6 +4,7 @@ package io.kmirrord.daemon.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.statemachine.view.DaemonRequest.HoldRequest;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class HoldJobTest implements HoldCalls {
     private static final UUID TOPIC = new UUID(1, 1);
     private static final long EXPIRES_MS = 60_000;
-    private static final Hold DRAINING = new Hold(1, Hold.Step.DRAINING, EXPIRES_MS, "west", "east-id", List.of());
+    private static final Hold DRAINING = new Hold(1, Hold.Step.DRAINING, EXPIRES_MS, "west", "east-id");
 
     private final Map<UUID, Hold> holds = new HashMap<>();
     private long viewOffset = 10;
@@ -25,8 +26,8 @@ final class HoldJobTest implements HoldCalls {
     private List<String> unsettled = List.of();
 
     @Override
-    public long put(List<UUID> topicIds, Hold hold, boolean force) {
-        topicIds.forEach(id -> holds.put(id, hold));
+    public long put(Request.PutHold request) {
+        request.topicIds().forEach(id -> holds.put(id, request.hold()));
         return 10;
     }
 
@@ -37,7 +38,7 @@ final class HoldJobTest implements HoldCalls {
 
     private HoldJob job(Hold.Step step) {
         return new HoldJob(
-                this, new HoldRequest(1, List.of(TOPIC), DRAINING.at(step).toText(), false, EXPIRES_MS));
+                this, new HoldRequest(1, List.of(TOPIC), DRAINING.at(step).toText(), List.of(), false, EXPIRES_MS));
     }
 
     @Test
@@ -76,7 +77,7 @@ final class HoldJobTest implements HoldCalls {
 
     @Test
     void aMalformedHoldIsNamed() {
-        HoldJob job = new HoldJob(this, new HoldRequest(1, List.of(TOPIC), "v1;x", false, EXPIRES_MS));
+        HoldJob job = new HoldJob(this, new HoldRequest(1, List.of(TOPIC), "v1;x", List.of(), false, EXPIRES_MS));
         assertThat(job.poll(0).orElseThrow().message()).contains("'v1;x'");
         assertThat(holds).isEmpty();
     }

@@ -107,6 +107,7 @@ final class CommandCrashPointsIT {
         assertThat(Committed.read(sites.cluster(active), TOPIC)).isEqualTo(before);
         requireMirrored();
         assertThat(salvages(returned)).isGreaterThan(salvages);
+        assertThat(sites.run(ExitCode.REFUSED, TwoSites.switchoverTo(active))).contains("it was failed over");
     }
 
     private static int salvages(String cluster) {

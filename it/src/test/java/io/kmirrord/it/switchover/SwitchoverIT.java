@@ -221,7 +221,7 @@ final class SwitchoverIT {
         assertThat(late.out()).contains("left behind: ", "t-late");
 
         sites.run(ExitCode.OK, "--cluster east start west --topics t-late");
-        assertThat(sites.moveTo("east")).contains("all 5 partitions are done", "records lost: 0");
+        assertThat(sites.moveTo("east")).contains("all 5 partitions are done");
         assertThat(Committed.read(sites.cluster("east"), "t-late")).containsValue("probe");
         assertThat(sites.run(ExitCode.REFUSED, ABORT)).contains("it is complete");
     }

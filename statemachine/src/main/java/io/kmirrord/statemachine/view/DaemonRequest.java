@@ -175,7 +175,7 @@ public sealed interface DaemonRequest extends RecordValue {
      *
      * @param topics topic names and RE2 patterns; empty: all that the mirror has or matches
      * @param fenced whether the source's topics are closed; before that, the mirror only has to keep up
-     * @param confirmConsumers whether a group may be left unsynced because it has members on the destination
+     * @param confirmConsumers whether a group may be left unsynced because it has members or later offsets on the destination
      * @param stoppedMs as in {@link PromotionCheck}
      */
     record SwitchoverCheck(
@@ -193,19 +193,21 @@ public sealed interface DaemonRequest extends RecordValue {
 
     /**
      * Write the hold of a switchover on its source, and wait until it has taken effect on the node. The details of an outcome
-     * that is done have the holds of the cluster, each with the ids of its topics, and {@link #LISTENERS}.
+     * that is done have the holds that are not released and the one with the highest attempt, each with the ids of its topics, and {@link #LISTENERS}.
      *
      * @param topicIds empty: only report
      * @param hold in its stored form
+     * @param moved the listeners and principals to move, if the hold is committed
      * @param force also release a hold that is committed
      */
-    record HoldRequest(int nodeId, List<UUID> topicIds, String hold, boolean force, long expiresMs)
+    record HoldRequest(int nodeId, List<UUID> topicIds, String hold, List<String> moved, boolean force, long expiresMs)
             implements NodeRequest {
         /** Key among the outcome's details: the listeners whose clients can be moved. */
         public static final String LISTENERS = "listeners";
 
         public HoldRequest {
             topicIds = List.copyOf(topicIds);
+            moved = List.copyOf(moved);
         }
     }
 

@@ -230,7 +230,12 @@ final class StateCodecTest {
                 new StateRecord(
                         new RecordKey.Request("west", "r-16"),
                         new DaemonRequest.HoldRequest(
-                                2, List.of(new UUID(1, 2)), "v1;7;CLOSED;9000;west;east-id;", false, 9_000)),
+                                2,
+                                List.of(new UUID(1, 2)),
+                                "v1;7;CLOSED;9000;west;east-id",
+                                List.of("EXTERNAL"),
+                                false,
+                                9_000)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-12"),
                         new DaemonRequest.VerifyRequest(List.of("orders.*"), 50_000_000, 2_750, 9_000)),

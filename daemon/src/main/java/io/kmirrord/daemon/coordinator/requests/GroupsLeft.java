@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -57,7 +58,7 @@ final class GroupsLeft {
         PROMOTED,
         /** Before the stop of a switchover: consumers keep committing, so the offsets from before the sync must arrive. */
         SWITCHING,
-        /** The same, but a group may have members on the destination. */
+        /** The same, but a group may have members or later offsets on the destination. */
         SWITCHING_CONFIRMED,
         /** After it: later commits only lead to records being read again. */
         SWITCHED
@@ -80,11 +81,11 @@ final class GroupsLeft {
             }
             GroupReading consumers = GroupReading.of(source.groups(), scope);
             GroupReading shares = GroupReading.of(source.shareGroups(), scope);
-            if (rule == Rule.SWITCHING || rule == Rule.SWITCHING_CONFIRMED) {
+            if (isSwitching()) {
                 syncs.forEach(sync -> synced(sync.now()));
             }
-            compare(consumers, calls.parts().groups(), scope);
-            compare(shares, calls.parts().shares(), scope);
+            compare(consumers, source.groups(), calls.parts().groups(), scope);
+            compare(shares, source.shareGroups(), calls.parts().shares(), scope);
         } catch (NoAnswerException e) {
             obstacles.add(Obstacle.passing("group offsets cannot be synced or compared: " + e.getMessage()));
         } catch (SettingsException | IllegalArgumentException e) {
@@ -121,7 +122,11 @@ final class GroupsLeft {
         }
     }
 
-    private void compare(GroupReading theirs, ClusterGroups destination, GroupScope scope) {
+    private boolean isSwitching() {
+        return rule == Rule.SWITCHING || rule == Rule.SWITCHING_CONFIRMED;
+    }
+
+    private void compare(GroupReading theirs, ClusterGroups sourceGroups, ClusterGroups destination, GroupScope scope) {
         Set<String> groups = new TreeSet<>();
         theirs.offsets().offsets().forEach((group, offsets) -> {
             if (offsets.keySet().stream().anyMatch(ends::containsKey)) {
@@ -141,6 +146,7 @@ final class GroupsLeft {
         }
         GroupList local = await(() -> destination.list(scope));
         GroupOffsets ours = await(() -> destination.offsets(groups));
+        Map<String, String> ahead = new TreeMap<>();
         for (String group : groups) {
             String why = ours.failed().get(group);
             Map<TopicPartition, CommittedOffset> source =
@@ -151,8 +157,34 @@ final class GroupsLeft {
             } else if (why != null) {
                 unreadable(group, "the destination", why);
             } else {
-                compare(group, source, synced);
+                compare(group, source, synced).ifPresent(text -> ahead.put(group, text));
             }
+        }
+        if (isSwitching() && !ahead.isEmpty()) {
+            // The sync came after the reading, so it may just have brought later commits.
+            GroupOffsets later = await(() -> sourceGroups.offsets(Set.copyOf(ahead.keySet())));
+            ahead.keySet()
+                    .removeIf(group -> later.offsets().containsKey(group)
+                            && !isAhead(
+                                    later.offsets().getOrDefault(group, Map.of()),
+                                    ours.offsets().getOrDefault(group, Map.of())));
+        }
+        ahead.values().forEach(this::ahead);
+    }
+
+    private boolean isAhead(Map<TopicPartition, CommittedOffset> source, Map<TopicPartition, CommittedOffset> synced) {
+        return source.entrySet().stream()
+                .anyMatch(one -> ends.containsKey(one.getKey())
+                        && synced.getOrDefault(one.getKey(), one.getValue()).offset()
+                                > one.getValue().offset());
+    }
+
+    private void ahead(String text) {
+        if (rule == Rule.SWITCHING) {
+            obstacles.add(Obstacle.passing(
+                    text + ", so it would skip records (reset it on the destination, or pass --confirm-consumers)"));
+        } else if (rule != Rule.SWITCHED) {
+            notes.add(text + ", which is kept");
         }
     }
 
@@ -189,8 +221,8 @@ final class GroupsLeft {
         obstacles.add(Obstacle.passing("group " + group + ": its offsets cannot be read on " + side + ": " + why));
     }
 
-    /** Names the first partition in which a group is behind, or else the first in which it is ahead. */
-    private void compare(
+    /** Reports the first partition in which a group is behind; otherwise describes the first in which it is ahead. */
+    private Optional<String> compare(
             String group,
             Map<TopicPartition, CommittedOffset> source,
             Map<TopicPartition, CommittedOffset> destination) {
@@ -205,13 +237,10 @@ final class GroupsLeft {
                     + (ours == null ? "none" : ours.offset()) + " on the destination";
             if (ours == null || isBehind(partition, theirs, ours)) {
                 behind(text + (reasons.containsKey(group) ? ": " + reasons.get(group) : ""));
-                return;
+                return Optional.empty();
             }
             ahead = ahead == null && ours.offset() > theirs ? text : ahead;
         }
-        // During a switchover, the sync after the reading has usually brought later offsets.
-        if (ahead != null && (rule == Rule.PROMOTING || rule == Rule.PROMOTED)) {
-            notes.add(ahead + ", which is kept");
-        }
+        return Optional.ofNullable(ahead);
     }
 }

@@ -143,6 +143,18 @@ final class PromotionTest {
     }
 
     @Test
+    void aGroupThatWouldSkipRecordsPreventsASwitchover() {
+        source.fake().commit("g", A0, new CommittedOffset(40, 3, ""));
+        site.groups.commit("g", A0, new CommittedOffset(40, 3, ""));
+        assertThat(switchover(true, PromotionCheck.BEFORE_STOP).done()).isTrue();
+
+        site.groups.commit("g", A0, new CommittedOffset(90, 3, ""));
+        site.queue.repeat(() -> site.clock.addAndGet(400), Duration.ofMillis(100));
+        assertThat(left(switchover(true, PromotionCheck.BEFORE_STOP)))
+                .contains("group g has offset 40", "would skip records");
+    }
+
+    @Test
     void aCommitAfterTheStopOfASwitchoverIsOnlyReported() {
         stop();
         source.fake().commit("g", A0, new CommittedOffset(80, 3, ""));

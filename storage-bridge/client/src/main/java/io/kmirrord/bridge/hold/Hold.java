@@ -4,30 +4,26 @@ package io.kmirrord.bridge.hold;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The reversible fence of a source topic during a switchover: value of the dynamic config {@code kmirrord.hold.<topicId>},
  * stored beside the fences. Immutable.
  *
- * <p>Text form: {@code v1;<attempt>;<step>;<expires>;<mirror>;<destination>;<client>,...}, with URL-encoded names.
+ * <p>Text form: {@code v1;<attempt>;<step>;<expires>;<mirror>;<destination>}, with URL-encoded names.
  *
  * @param attempt orders the commands; a later attempt replaces an earlier one
  * @param expiresMs wall clock time after which the daemons release a hold that is not committed
  * @param mirror the mirror that is switched over
  * @param destination cluster id of that mirror
- * @param moved the clients that are sent to the destination: principals, and listener names, which contain no colon
  */
-public record Hold(long attempt, Step step, long expiresMs, String mirror, String destination, List<String> moved) {
+public record Hold(long attempt, Step step, long expiresMs, String mirror, String destination) {
     public static final String CONFIG_PREFIX = "kmirrord.hold.";
 
-    /** The holds of a switchover are written as one batch of the metadata log. */
-    public static final int MAX_TOPICS = 9_000;
+    /** The holds of a switchover are written as one batch of the metadata log, with the {@link MovedList}. */
+    public static final int MAX_TOPICS = 8_000;
 
     /** Stands for a value that cannot be read, because the destination may be writable. */
-    public static final Hold UNREADABLE = new Hold(0, Step.COMMITTED, 0, "", "", List.of());
+    public static final Hold UNREADABLE = new Hold(0, Step.COMMITTED, 0, "", "");
 
     private static final String VERSION = "v1";
 
@@ -43,13 +39,9 @@ public record Hold(long attempt, Step step, long expiresMs, String mirror, Strin
         RELEASED
     }
 
-    public Hold {
-        moved = moved.stream().filter(name -> !name.isEmpty()).toList();
-    }
-
     /** Returns the same attempt at another step. */
     public Hold at(Step next) {
-        return new Hold(attempt, next, expiresMs, mirror, destination, next == Step.COMMITTED ? moved : List.of());
+        return new Hold(attempt, next, expiresMs, mirror, destination);
     }
 
     /** Returns whether it restricts writes and can still be aborted. */
@@ -59,9 +51,8 @@ public record Hold(long attempt, Step step, long expiresMs, String mirror, Strin
 
     /** Returns the value to store. {@link #parse} is its inverse. */
     public String toText() {
-        String clients = moved.stream().map(Hold::encode).collect(Collectors.joining(","));
-        return VERSION + ";" + attempt + ";" + step + ";" + expiresMs + ";" + encode(mirror) + ";" + encode(destination)
-                + ";" + clients;
+        return VERSION + ";" + attempt + ";" + step + ";" + expiresMs + ";" + encode(mirror) + ";"
+                + encode(destination);
     }
 
     /**
@@ -71,9 +62,9 @@ public record Hold(long attempt, Step step, long expiresMs, String mirror, Strin
      */
     public static Hold parse(String text) {
         String[] fields = text.split(";", -1);
-        if (fields.length != 7 || !fields[0].equals(VERSION)) {
-            throw new IllegalArgumentException("hold '" + text
-                    + "' is not of the form v1;<attempt>;<step>;<expires>;<mirror>;<destination>;<client>,...");
+        if (fields.length != 6 || !fields[0].equals(VERSION)) {
+            throw new IllegalArgumentException(
+                    "hold '" + text + "' is not of the form v1;<attempt>;<step>;<expires>;<mirror>;<destination>");
         }
         try {
             return new Hold(
@@ -81,18 +72,17 @@ public record Hold(long attempt, Step step, long expiresMs, String mirror, Strin
                     Step.valueOf(fields[2]),
                     Long.parseLong(fields[3]),
                     decode(fields[4]),
-                    decode(fields[5]),
-                    Stream.of(fields[6].split(",", -1)).map(Hold::decode).toList());
+                    decode(fields[5]));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("hold '" + text + "' has a bad field: " + e.getMessage(), e);
         }
     }
 
-    private static String encode(String name) {
+    static String encode(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8);
     }
 
-    private static String decode(String name) {
+    static String decode(String name) {
         return URLDecoder.decode(name, StandardCharsets.UTF_8);
     }
 }

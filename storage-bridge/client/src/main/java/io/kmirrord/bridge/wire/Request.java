@@ -188,9 +188,10 @@ public sealed interface Request {
      * {@link ErrorCode#NOT_MONOTONIC}. Answer: {@link Response.Written}.
      *
      * @param topicIds if empty, nothing is written, and the response has the current metadata offset
-     * @param force also release a hold that is committed or unreadable
+     * @param moved with a committed hold, replaces the cluster's {@link io.kmirrord.bridge.hold.MovedList}
+     * @param force also release a hold that is committed
      */
-    record PutHold(List<UUID> topicIds, Hold hold, boolean force) implements Request {}
+    record PutHold(List<UUID> topicIds, Hold hold, List<String> moved, boolean force) implements Request {}
 
     /** Returns all holds, and the writes to the named topics that are incomplete on this broker. Answer: {@link Response.Holds}. */
     record DescribeHolds(List<UUID> topicIds) implements Request {}

@@ -33,7 +33,7 @@ import java.util.UUID;
  * 19 ADVANCE_FENCE         mirror, uuid topic id, phase, list of int32 partition, bool decide stop
  * 20 CHECK_CONTROLLERS     list of int32 node id
  * 21 PRODUCE_TIMES         -
- * 22 PUT_HOLD              list of uuid topic id, hold, bool force
+ * 22 PUT_HOLD              list of uuid topic id, hold, list of text moved, bool force
  * 23 DESCRIBE_HOLDS        list of uuid topic id
  * </pre>
  */
@@ -263,9 +263,14 @@ final class RequestTypes {
                     (out, m) -> {
                         out.list(m.topicIds(), FieldWriter::uuid);
                         ValueFields.hold(out, m.hold());
+                        out.list(m.moved(), FieldWriter::text);
                         out.bool(m.force());
                     },
-                    in -> new Request.PutHold(topicIds(in), ValueFields.hold(in), in.bool("force"))),
+                    in -> new Request.PutHold(
+                            topicIds(in),
+                            ValueFields.hold(in),
+                            in.list("moved", r -> r.text("client")),
+                            in.bool("force"))),
             new MessageType<>(
                     23,
                     "DESCRIBE_HOLDS",

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.hold.MovedList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,21 +38,19 @@ record HoldTable(Map<Uuid, Hold> holds, boolean restricts, Set<String> moved) {
             }
         });
         boolean restricts = parsed.values().stream().anyMatch(hold -> hold.step() != Hold.Step.RELEASED);
-        return new HoldTable(Map.copyOf(holds), restricts, moved(holds, exists));
+        // Once all switched topics are deleted, no stop is left that would end the move.
+        boolean moves = holds.entrySet().stream()
+                .anyMatch(one -> one.getValue().step() == Hold.Step.COMMITTED && exists.test(one.getKey()));
+        return new HoldTable(Map.copyOf(holds), restricts, moves ? moved(configs, problems) : Set.of());
     }
 
-    /** Clients are admitted again as soon as one topic of their switchover is writable here, or none of them exists. */
-    private static Set<String> moved(Map<Uuid, Hold> holds, Predicate<Uuid> exists) {
-        Set<Long> ended = holds.values().stream()
-                .filter(hold -> hold.step() == Hold.Step.RELEASED)
-                .map(Hold::attempt)
-                .collect(Collectors.toSet());
-        return holds.entrySet().stream()
-                .filter(one -> exists.test(one.getKey()))
-                .map(Map.Entry::getValue)
-                .filter(hold -> hold.step() == Hold.Step.COMMITTED && !ended.contains(hold.attempt()))
-                .flatMap(hold -> hold.moved().stream())
-                .collect(Collectors.toUnmodifiableSet());
+    private static Set<String> moved(Map<String, String> configs, List<String> problems) {
+        try {
+            return Set.copyOf(MovedList.parse(configs.getOrDefault(MovedList.CONFIG_KEY, "")));
+        } catch (IllegalArgumentException e) {
+            problems.add("no client is moved, because " + MovedList.CONFIG_KEY + " cannot be read: " + e.getMessage());
+            return Set.of();
+        }
     }
 
     private static Hold parse(Uuid topicId, String text, List<String> problems) {

@@ -4,6 +4,7 @@ package io.kmirrord.bridge.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.hold.MovedList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,38 +14,38 @@ import org.junit.jupiter.api.Test;
 final class HoldTableTest {
     private static final Uuid ONE = new Uuid(1, 1);
     private static final Uuid TWO = new Uuid(2, 2);
-    private static final String MOVED = "v1;7;COMMITTED;0;west;east-id;EXTERNAL,User%3ACN%3Dapp%2CO%3Dshop%3B";
+    private static final String COMMITTED = "v1;7;COMMITTED;0;west;east-id";
+    private static final String RELEASED = "v1;7;RELEASED;0;west;east-id";
+    private static final String MOVED = "EXTERNAL,User%3ACN%3Dapp%2CO%3Dshop";
 
     private final List<String> problems = new ArrayList<>();
 
-    private HoldTable read(String one, String two, Uuid... existing) {
+    private HoldTable read(String hold, String moved, Uuid... existing) {
         return HoldTable.read(
-                Map.of(Hold.CONFIG_PREFIX + ONE, one, Hold.CONFIG_PREFIX + TWO, two),
+                Map.of(Hold.CONFIG_PREFIX + ONE, hold, MovedList.CONFIG_KEY, moved),
                 List.of(existing)::contains,
                 problems);
     }
 
     @Test
-    void theStoredFormIsReadAndWrittenUnchanged() {
-        assertThat(read(MOVED, MOVED, ONE).moved()).containsExactlyInAnyOrder("EXTERNAL", "User:CN=app,O=shop;");
-        assertThat(Hold.parse(MOVED).toText()).isEqualTo(MOVED);
+    void theStoredFormsAreReadAndWrittenUnchanged() {
+        assertThat(read(COMMITTED, MOVED, ONE).moved()).containsExactlyInAnyOrder("EXTERNAL", "User:CN=app,O=shop");
+        assertThat(Hold.parse(COMMITTED).toText()).isEqualTo(COMMITTED);
+        assertThat(MovedList.toText(MovedList.parse(MOVED))).isEqualTo(MOVED);
     }
 
     @Test
-    void clientsAreAdmittedOnceATopicIsReleasedOrAllAreDeleted() {
-        assertThat(read(MOVED, "v1;7;RELEASED;0;west;east-id;", ONE, TWO).moved())
-                .isEmpty();
-        assertThat(read(MOVED, MOVED).moved()).isEmpty();
-        assertThat(read(MOVED, "v1;9;RELEASED;0;west;east-id;", ONE, TWO).moved())
-                .contains("EXTERNAL");
+    void clientsAreMovedOnlyWhileASwitchedTopicExists() {
+        assertThat(read(RELEASED, MOVED, ONE).moved()).isEmpty();
+        assertThat(read(COMMITTED, MOVED, TWO).moved()).isEmpty();
     }
 
     @Test
     void aHoldThatCannotBeReadKeepsItsTopicClosedAndMovesNoClient() {
-        HoldTable table = read("v2;new", "v1;7;RELEASED;0;west;east-id;", ONE, TWO);
+        HoldTable table = read("v2;new", "%x", ONE);
         assertThat(table.holds()).containsEntry(ONE, Hold.UNREADABLE);
         assertThat(table.restricts()).isTrue();
         assertThat(table.moved()).isEmpty();
-        assertThat(problems).singleElement().asString().contains("v2;new");
+        assertThat(problems).hasSize(2).first().asString().contains("v2;new");
     }
 }

@@ -135,7 +135,7 @@ class LogsTest {
                 new Request.ReserveProducerIds(1),
                 new Request.AdvanceFence(ref, partition.topicId(), Phase.MIRRORING, List.of(), false),
                 new Request.ProduceTimes(),
-                new Request.PutHold(List.of(), Hold.UNREADABLE, false),
+                new Request.PutHold(List.of(), Hold.UNREADABLE, List.of(), false),
                 new Request.DescribeHolds(List.of()),
                 new Request.CheckControllers(List.of()));
         assertThat(all).hasSize(Request.class.getPermittedSubclasses().length);

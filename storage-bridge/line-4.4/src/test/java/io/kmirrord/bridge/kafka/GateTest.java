@@ -63,7 +63,7 @@ final class GateTest {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Fence.RESOURCE_NAME);
         try (RealLog real = new RealLog(dir, "orders")) {
             for (String step : List.of("DRAINING", "CLOSED", "COMMITTED", "RELEASED")) {
-                Map<String, String> hold = Map.of("kmirrord.hold." + RealLog.TOPIC_ID, "v1;1;" + step + ";0;dr;east;");
+                Map<String, String> hold = Map.of("kmirrord.hold." + RealLog.TOPIC_ID, "v1;1;" + step + ";0;dr;east");
                 fences.load(new ConfigurationsImage(Map.of(resource, new ConfigurationImage(resource, hold))));
                 assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT) instanceof NotEnoughReplicasException)
                         .as(step)

@@ -21,7 +21,7 @@ final class FenceRecords {
     private static final short RECORD_VERSION = 0;
 
     /** Values above 32,767 characters are refused by Kafka's own API. */
-    static final int MAX_TEXT = 30_000;
+    private static final int MAX_TEXT = 30_000;
 
     private FenceRecords() {}
 

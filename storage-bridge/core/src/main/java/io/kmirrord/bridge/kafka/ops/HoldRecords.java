@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.hold.MovedList;
 import io.kmirrord.bridge.kafka.ControllerMembers;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -12,7 +13,6 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** PUT_HOLD, at the active controller. Thread-safe. */
 final class HoldRecords {
-    /** Of all values of one request. A batch that exceeds the metadata log's 8 MiB would be a fault of the controller. */
-    private static final long MAX_TOTAL_TEXT = 2_000_000;
+    /** With {@link Hold#MAX_TOPICS} records, this stays below the metadata log's batch limit of 8 MiB. */
+    private static final int MAX_TEXT = 500;
 
     private final ControllerEvents events;
     private final ControllerMembers members;
@@ -37,13 +37,12 @@ final class HoldRecords {
 
     Response.Written put(Request.PutHold request) throws BridgeException {
         String text = request.hold().toText();
-        int topics = request.topicIds().size();
-        if (text.length() > FenceRecords.MAX_TEXT || (long) text.length() * topics > MAX_TOTAL_TEXT) {
+        String moved = MovedList.toText(request.moved());
+        if (text.length() > MAX_TEXT || moved.length() > MovedList.MAX_TEXT) {
             throw new BridgeException(
                     ErrorCode.INVALID_REQUEST,
-                    "a hold of " + text.length() + " characters for " + topics + " topics; accepted: up to "
-                            + FenceRecords.MAX_TEXT + " each and " + MAX_TOTAL_TEXT
-                            + " in total. Name fewer principals, or select fewer topics");
+                    "a hold of " + text.length() + " characters and a client list of " + moved.length()
+                            + "; accepted: up to " + MAX_TEXT + " and " + MovedList.MAX_TEXT);
         }
         return new Response.Written(events.write("PutHold", (controller, version) -> {
             FenceRecords.checkResourceIsFree(members, controller);
@@ -51,15 +50,18 @@ final class HoldRecords {
             for (UUID topicId : request.topicIds()) {
                 String stored = FenceRecords.value(members, controller, key(topicId));
                 if (!text.equals(stored)) {
-                    check(controller, topicId, stored, request);
+                    check(controller, topicId, parse(stored), request);
                     records.add(FenceRecords.config(key(topicId), text));
                 }
+            }
+            if (!records.isEmpty() && (request.hold().step() == Hold.Step.COMMITTED || request.force())) {
+                records.add(FenceRecords.config(MovedList.CONFIG_KEY, moved.isEmpty() ? null : moved));
             }
             return records;
         }));
     }
 
-    private void check(QuorumController controller, UUID topicId, @Nullable String stored, Request.PutHold request)
+    private void check(QuorumController controller, UUID topicId, @Nullable Hold present, Request.PutHold request)
             throws BridgeException {
         ControllerMembers.TopicState topic = members.topic(controller, TopicRules.uuid(topicId));
         // A topic that was deleted meanwhile must not keep the others closed.
@@ -67,7 +69,7 @@ final class HoldRecords {
             throw TopicRules.unknownTopic(topicId);
         }
         String name = topic == null ? TopicIds.toText(topicId) : topic.name();
-        HoldRules.checkFollows(name, parse(name, stored, request.force()), request.hold(), request.force());
+        HoldRules.checkFollows(name, present, request.hold(), request.force());
         if (topic != null && request.hold().isPending()) {
             allowed.check(name);
             Fence fence = FenceRecords.read(members, controller, topicId);
@@ -80,35 +82,27 @@ final class HoldRecords {
         }
     }
 
-    private static @Nullable Hold parse(String topic, @Nullable String stored, boolean force) throws BridgeException {
+    /** An unreadable hold must not prevent a failover. Every node logs it when it loads the metadata. */
+    private static @Nullable Hold parse(@Nullable String stored) {
         try {
             return stored == null ? null : Hold.parse(stored);
         } catch (IllegalArgumentException e) {
-            if (force) {
-                return null;
-            }
-            throw new BridgeException(
-                    ErrorCode.NOT_MONOTONIC,
-                    "the hold of topic '" + topic + "' cannot be read; use the bridge release that wrote it: "
-                            + e.getMessage());
+            return Hold.UNREADABLE;
         }
     }
 
-    /** Returns the record that ends a hold when the reverse mirror stops, because the topic is then meant to be writable. */
+    /** Returns the records that end a hold and the move of clients when the reverse mirror stops. */
     static List<ApiMessageAndVersion> endedBy(
-            Fence fence, ControllerMembers members, QuorumController controller, UUID topicId) throws BridgeException {
+            Fence fence, ControllerMembers members, QuorumController controller, UUID topicId) {
         boolean stops = Stream.concat(Stream.of(fence.phase()), fence.exceptions().values().stream())
                 .anyMatch(phase -> phase.compareTo(Phase.STOPPING) >= 0);
-        String stored = stops ? FenceRecords.value(members, controller, key(topicId)) : null;
-        if (stored == null) {
-            return List.of();
-        }
-        // An unreadable hold must not prevent a failover.
-        Hold hold = Objects.requireNonNullElse(parse(TopicIds.toText(topicId), stored, true), Hold.UNREADABLE);
-        return hold.step() == Hold.Step.RELEASED
+        Hold hold = stops ? parse(FenceRecords.value(members, controller, key(topicId))) : null;
+        return hold == null || hold.step() == Hold.Step.RELEASED
                 ? List.of()
-                : List.of(FenceRecords.config(
-                        key(topicId), hold.at(Hold.Step.RELEASED).toText()));
+                : List.of(
+                        FenceRecords.config(
+                                key(topicId), hold.at(Hold.Step.RELEASED).toText()),
+                        FenceRecords.config(MovedList.CONFIG_KEY, null));
     }
 
     private static String key(UUID topicId) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.hold.Hold.Step;
 import io.kmirrord.bridge.wire.BridgeException;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class HoldRulesTest {
     private static Hold hold(long attempt, Step step, String destination) {
-        return new Hold(attempt, step, 0, "west", destination, List.of());
+        return new Hold(attempt, step, 0, "west", destination);
     }
 
     private static boolean follows(@Nullable Hold present, Hold next, boolean force) {
