@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -131,8 +132,11 @@ final class Story {
                 .mapToObj(number -> new TopicPartition(TOPIC, number))
                 .toList();
         List<String> values = new ArrayList<>();
+        Map<String, Object> settings = new HashMap<>(site.application(cluster));
+        // Otherwise the old cluster would move this reader with the application.
+        settings.put("client.id", "kmirrord-demo");
         try (Consumer<String, String> consumer =
-                new KafkaConsumer<>(site.application(cluster), new StringDeserializer(), new StringDeserializer())) {
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);

@@ -7,8 +7,10 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,8 +46,13 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
      * @param clusterId of the source, empty if it never answered
      * @param ends first offsets that were not copied, by partition, by the time from which on records count
      * @param topics ids by name
+     * @param stopEpochs by topic
      */
-    record Facts(String clusterId, Map<Long, Map<TopicPartition, Long>> ends, Map<String, UUID> topics) {}
+    record Facts(
+            String clusterId,
+            Map<Long, Map<TopicPartition, Long>> ends,
+            Map<String, UUID> topics,
+            Map<String, Integer> stopEpochs) {}
 
     @Override
     public Facts read(StateView view) {
@@ -52,6 +60,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
         Map<String, DesiredTopic> desiredStates = view.topics(calls.mirror());
         Map<Long, Map<TopicPartition, Long>> ends = new HashMap<>();
         Map<String, UUID> topics = new HashMap<>();
+        Map<String, Integer> stopEpochs = new HashMap<>();
         PresentStates.recorded(view, calls.mirror(), desiredStates).forEach((partition, recorded) -> {
             DesiredTopic desired = desiredStates.get(partition.topic());
             UUID id = desired == null ? null : desired.topicId();
@@ -63,11 +72,12 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
             ends.computeIfAbsent(desired.atMs() + MARGIN.toMillis(), time -> new HashMap<>())
                     .put(partition, end);
             topics.put(partition.topic(), id);
+            stopEpochs.put(partition.topic(), recorded.stopEpoch());
         });
         String clusterId = view.mirror(calls.mirror())
                 .map(RecordValue.Mirror::sourceClusterId)
                 .orElse("");
-        return new Facts(clusterId, ends, topics);
+        return new Facts(clusterId, ends, topics, stopEpochs);
     }
 
     private static long end(Recorded recorded) {
@@ -95,8 +105,20 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
         Set<String> mirrored = calls.source().upstream(requested).keySet();
         return written.entrySet().stream()
                 .filter(entry -> !mirrored.contains(entry.getKey()))
+                .filter(entry -> !isTakenBack(
+                        facts, entry.getKey(), entry.getValue().iterator().next()))
                 .map(entry -> new Skipped("topic", entry.getKey(), "WRITTEN_AT_SOURCE", text(entry.getValue())))
                 .toList();
+    }
+
+    /** Returns whether the source has replicated our stop and taken over again, so that its writes are the wanted ones. */
+    private boolean isTakenBack(Facts facts, String topic, int partition) {
+        PartitionId id = new PartitionId(
+                calls.mirror(), Objects.requireNonNull(facts.topics().get(topic)), partition);
+        SourcePosition position = await(() -> calls.parts().source().position(id, topic));
+        return position instanceof SourcePosition.ReverseNotStopped
+                || (position instanceof SourcePosition.Known known
+                        && known.lme() >= facts.stopEpochs().getOrDefault(topic, 0));
     }
 
     /** Partitions with younger records than the stop, by topic. */

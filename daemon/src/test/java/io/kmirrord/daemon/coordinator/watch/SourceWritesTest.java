@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.fake.RecordedStates;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.Skipped;
@@ -21,6 +22,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A topic that was failed over is reported while clients write to it at the source. */
 final class SourceWritesTest {
@@ -79,6 +82,18 @@ final class SourceWritesTest {
         });
         site.source.upstream("written", new Hop("back", "here"));
         awaitQuiet("failed back");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSourceThatTakesTheTopicBackIsNotReported(boolean finished) {
+        coordinate();
+        assertThat(Poll.until(SOON, () -> !reported().isEmpty())).isTrue();
+        site.source.position(
+                finished
+                        ? new SourcePosition.Known(9, COPIED + 1, 0)
+                        : new SourcePosition.ReverseNotStopped("back", "STOPPING"));
+        awaitQuiet("switched back");
     }
 
     @Test
