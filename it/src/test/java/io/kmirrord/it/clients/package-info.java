@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Other client libraries on topics that were mirrored. */
+/** Client libraries on mirrored topics, and running clients in a failover and a switchover. */
 @NullMarked
 package io.kmirrord.it.clients;
 
