@@ -15,8 +15,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The switchover column of the table in docs/clients.md. */
 @Tag("clients")
 final class ClientsInSwitchoverIT {
-    private static final Set<Client> RESTARTED =
-            EnumSet.of(Client.JAVA_TRANSACTIONS, Client.KAFKAJS_PRODUCER, Client.KAFKAJS_IDEMPOTENT);
+    /** A librdkafka consumer finds its new coordinator only after a failed commit, so an idle one would stall. */
+    private static final Set<Client> RESTARTED = EnumSet.of(
+            Client.JAVA_TRANSACTIONS,
+            Client.LIBRDKAFKA_CLASSIC,
+            Client.LIBRDKAFKA_CONSUMER,
+            Client.KAFKAJS_PRODUCER,
+            Client.KAFKAJS_IDEMPOTENT);
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
