@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * @param listeners whose clients can be moved
  */
 public record SourceHolds(Map<UUID, Hold> holds, long lastAttempt, Set<String> listeners) {
+    /** Of a cluster that has never had a state topic. */
+    public static final SourceHolds NONE = new SourceHolds(Map.of(), 0, Set.of());
+
     /**
      * Reads the daemons' responses to a request without topics.
      *

@@ -27,6 +27,8 @@ import java.util.function.IntFunction;
 
 /** Has the daemons on a switchover's source write and report holds. For one thread; blocks. */
 record HoldRequests(MirrorVerb verb, PairedCluster source) {
+    private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(30);
+
     /** The daemons whose success is needed. */
     enum Quorum {
         /** The hold must be in force on every running broker. */
@@ -58,11 +60,7 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
      */
     SourceHolds read(Quorum quorum, Duration timeout) {
         if (!source.hasState()) {
-            CliException failure =
-                    CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, source.name() + " has no state topic");
-            throw failure.withRemedy(
-                    failure.remedy() + ". If its daemons are running but may not create the topic, create the"
-                            + " reverse mirror with `mirrorctl --cluster " + source.name() + " create`");
+            throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, source.name() + " has no state topic");
         }
         source.change(state -> problem(state, quorum)).ifPresent(problem -> {
             throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, "on " + source.name() + ", " + problem);
@@ -72,6 +70,23 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
             return SourceHolds.of(put(Write.of(List.of(), none), quorum, timeout, "nothing was changed"));
         } catch (FailedException | IllegalArgumentException e) {
             throw CliError.SOURCE_WITHOUT_BRIDGE.with(verb.mirror, e.getMessage());
+        }
+    }
+
+    /**
+     * Creates the state topic, without which daemons cannot report, and gives them time to open it.
+     *
+     * @throws CliException SOURCE_WITHOUT_BRIDGE if the topic cannot be created
+     */
+    void createState(Duration timeout) {
+        Duration limit = timeout.compareTo(FIRST_HEARTBEAT) < 0 ? timeout : FIRST_HEARTBEAT;
+        try {
+            source.change(state -> new Waiter(
+                            state, verb.context().clock(), limit, true, verb.progress(""), "no topic was fenced")
+                    .until(() -> problem(state, Quorum.ALL), Optional::isEmpty));
+        } catch (CliException e) {
+            throw CliError.SOURCE_WITHOUT_BRIDGE.with(
+                    verb.mirror, "cannot create the state topic on " + source.name() + ": " + e.detail());
         }
     }
 

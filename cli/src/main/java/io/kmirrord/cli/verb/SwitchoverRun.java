@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The steps of a switchover (hazards.md#abort-against-commit). For one thread; blocks. */
 final class SwitchoverRun {
@@ -86,26 +87,46 @@ final class SwitchoverRun {
 
     /** Runs the checks, prints the steps, and returns the exit code. */
     int preview() {
+        if (!pair.peer().hasState()) {
+            notes.add("the daemons of " + pair.peer().name()
+                    + " were not checked, because it has no state topic yet. If it does not run kmirrord, use `mirrorctl promote "
+                    + verb.mirror + "`");
+            SwitchoverPlan plan = plan(SourceHolds.NONE);
+            return printPlan(plan, firstSteps(plan));
+        }
         SourceHolds holds = requests.read(Quorum.ANY, change.timeout());
         List<String> clients = holds.clients(options.listeners, options.principals);
-        return ready(plan(holds, patterns), holds)
-                .map(plan -> verb.print(new ChangeReport(
-                        VERB,
-                        verb.mirror,
-                        ChangeReport.Phase.DRY_RUN,
-                        plan.steps(clients),
-                        List.of(),
-                        List.copyOf(notes),
-                        plan.roles())))
+        return ready(plan(holds), holds)
+                .map(plan -> printPlan(plan, plan.steps(clients)))
                 .orElse(ExitCode.REFUSED);
+    }
+
+    private int printPlan(SwitchoverPlan plan, List<String> steps) {
+        return verb.print(new ChangeReport(
+                VERB, verb.mirror, ChangeReport.Phase.DRY_RUN, steps, List.of(), List.copyOf(notes), plan.roles()));
+    }
+
+    /** Returns the steps for a source without a state topic, whose listeners cannot be checked yet. */
+    private List<String> firstSteps(SwitchoverPlan plan) {
+        List<String> clients = Stream.concat(options.listeners.stream(), options.principals.stream())
+                .toList();
+        return Stream.concat(
+                        Stream.of("create the state topics on " + pair.peer().name()), plan.steps(clients).stream())
+                .toList();
     }
 
     /** Runs the remaining steps, prints the result, and returns the exit code. */
     int carryOut(Confirmation agreement) {
+        boolean prepared = pair.peer().hasState();
+        if (!prepared) {
+            agreement.require(verb, VERB, firstSteps(plan(SourceHolds.NONE)));
+            step("creating the state topics on " + pair.peer().name() + ", and waiting for its daemons");
+            requests.createState(change.timeout());
+        }
         SourceHolds holds = requests.read(Quorum.ANY, change.timeout());
         List<String> clients = holds.clients(options.listeners, options.principals);
-        SwitchoverPlan first = plan(holds, patterns);
-        agreement.require(verb, VERB, first.steps(clients));
+        SwitchoverPlan first = plan(holds);
+        agreement.require(verb, VERB, prepared ? first.steps(clients) : List.of());
         SwitchoverPlan plan = ready(first, holds).orElse(null);
         if (plan == null) {
             return ExitCode.REFUSED;
@@ -125,14 +146,14 @@ final class SwitchoverRun {
         return reverse(plan, clients);
     }
 
-    private SwitchoverPlan plan(SourceHolds holds, TopicPatterns topics) {
+    private SwitchoverPlan plan(SourceHolds holds) {
         ClusterPair.Sides sides = pair.read();
         return SwitchoverPlan.of(
                 sides.here(),
                 sides.peer(),
                 holds,
                 verb.mirror,
-                topics,
+                patterns,
                 options.source.orElse(pair.here().name()));
     }
 
@@ -155,7 +176,7 @@ final class SwitchoverRun {
         }
         notes.addAll(result.notes());
         // The check's discovery may have started topics.
-        return Optional.of(plan(holds, patterns));
+        return Optional.of(plan(holds));
     }
 
     /** Returns once the source is closed, the destination has everything, and the switchover can no longer be aborted. */

@@ -55,7 +55,10 @@ final class ArchitectureTest {
     static final ArchRule wireAndClientNeedTheJdkOnly = noClasses()
             .that()
             .resideInAnyPackage(
-                    "io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..", "io.kmirrord.bridge.files..", "io.kmirrord.bridge.hold..")
+                    "io.kmirrord.bridge.wire..",
+                    "io.kmirrord.bridge.client..",
+                    "io.kmirrord.bridge.files..",
+                    "io.kmirrord.bridge.hold..")
             .and()
             .haveSimpleNameNotEndingWith("Test")
             .should()

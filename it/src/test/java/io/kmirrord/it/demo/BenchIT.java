@@ -27,4 +27,18 @@ final class BenchIT {
                 .containsExactly("kmirrord", "Kafka follower", "MirrorMaker 2, tuned");
         assertThat(results.path("reads")).hasSize(1);
     }
+
+    /** Also the first switchover to a source that has no state topic yet. */
+    @Test
+    void switchoversAreMeasured() throws Exception {
+        Path file = dir.resolve("bench.json");
+
+        Console bench = Console.run("bench", "--switchover", "--rounds=0", "--json=" + file);
+
+        assertThat(bench.exitCode()).as(bench.err()).isEqualTo(0);
+        assertThat(bench.err()).contains("creating the state topics on source");
+        assertThat(new ObjectMapper().readTree(file.toFile()).path("pauses"))
+                .hasSize(2)
+                .allMatch(pause -> pause.path("millis").asLong() > 0);
+    }
 }

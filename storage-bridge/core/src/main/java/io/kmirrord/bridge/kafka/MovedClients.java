@@ -25,6 +25,7 @@ final class MovedClients {
     private static final Set<ApiKeys> REJECTED = EnumSet.of(
             ApiKeys.METADATA,
             ApiKeys.PRODUCE,
+            ApiKeys.DELETE_RECORDS,
             ApiKeys.FIND_COORDINATOR,
             ApiKeys.JOIN_GROUP,
             ApiKeys.SYNC_GROUP,
