@@ -109,8 +109,10 @@ final class ViewThread {
         if (vanished || health.state() == Health.State.LOST) {
             inbox.await(POLL);
         } else {
-            read();
+            // Also before the poll, which would otherwise delay both the request and its response by its whole timeout.
             askForEnds();
+            barriers.check(reader.read(), nowMs());
+            read();
             barriers.check(reader.read(), nowMs());
         }
         if (!checking && nowMs() >= nextCheckMs && health.state() != Health.State.LOST) {
