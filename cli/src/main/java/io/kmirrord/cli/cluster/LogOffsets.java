@@ -51,7 +51,7 @@ public record LogOffsets(long start, long end, long firstSince) {
     }
 
     /** Returns nothing for a partition that failed; the caller names it. */
-    private static Optional<Long> offset(ListOffsetsResult response, TopicPartition partition) {
+    static Optional<Long> offset(ListOffsetsResult response, TopicPartition partition) {
         try {
             return Optional.of(response.partitionResult(partition).get().offset());
         } catch (ExecutionException e) {

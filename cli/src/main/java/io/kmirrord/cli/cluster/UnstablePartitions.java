@@ -4,7 +4,6 @@ package io.kmirrord.cli.cluster;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -53,13 +52,6 @@ final class UnstablePartitions {
 
     /** Returns -1 where it is not known. */
     private static long offset(ListOffsetsResult answer, TopicPartition partition) {
-        try {
-            return answer.partitionResult(partition).get().offset();
-        } catch (ExecutionException e) {
-            return -1;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return -1;
-        }
+        return LogOffsets.offset(answer, partition).orElse(-1L);
     }
 }

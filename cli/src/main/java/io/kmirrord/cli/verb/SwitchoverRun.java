@@ -249,7 +249,8 @@ final class SwitchoverRun {
                 Patterns.parse(plan.direction().topics()));
         Change carried = new Change(verb, change, VERB, verb.mirror, stamp);
         return incomplete(() -> pair.here().change(destination -> {
-            Plan written = destination.readToEnd(view -> stop.decide(view, stamp));
+            // A topic that is mirrored again since the plan was made has no hold.
+            Plan written = destination.readToEnd(view -> stop.decide(view, stamp, Set.copyOf(plan.mirrored())));
             carried.write(destination, written);
             return carried.complete(destination, written, carried.waiter(destination, AGAIN), Map.of(), List.of());
         }));
