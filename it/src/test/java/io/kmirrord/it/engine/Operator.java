@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -64,11 +65,12 @@ record Operator(MirrorFixture fixture) {
     void deleteStateTopic() throws Exception {
         fixture.destinationOffsets().admin().deleteTopics(List.of(STATE)).all().get();
         // "was deleted", or "was replaced" if a write made the broker create a topic of that name first.
-        awaitLost(String.valueOf(fixture.mirrors().topic().topicId()));
+        // A daemon that fetches from that new topic before it sees the new id reports vanished records instead.
+        awaitLost(String.valueOf(fixture.mirrors().topic().topicId()), "records vanished");
     }
 
     /** Waits until every daemon says that the state topic is lost, and why, shows it, and acts for no partition. */
-    void awaitLost(String reason) {
+    void awaitLost(String... reasons) {
         await(
                 "every daemon has noticed",
                 () -> daemons().stream()
@@ -76,7 +78,7 @@ record Operator(MirrorFixture fixture) {
                         .allMatch(log -> log.lines()
                                 .anyMatch(line ->
                                         line.contains("the state topic is lost; the daemon has stopped all work")
-                                                && line.contains(reason))));
+                                                && Stream.of(reasons).anyMatch(line::contains))));
         await(
                 "no partition is acted for",
                 () -> Metrics.sum(daemons(), "kmirrord_state_topic_healthy") == 0
