@@ -64,7 +64,7 @@ final class Confirmation {
      *
      * @throws io.kmirrord.cli.io.CliException NOT_AGREED
      */
-    static boolean prompt(MirrorVerb verb, String name, String effect) {
+    private static boolean prompt(MirrorVerb verb, String name, String effect) {
         Optional<String> typed =
                 verb.context().terminal().ask(effect + System.lineSeparator() + "Type the mirror's name to continue: ");
         if (typed.isPresent() && !typed.get().trim().equals(verb.mirror)) {

@@ -50,13 +50,13 @@ final class HoldJob {
                     ? Optional.of("the broker has not applied metadata offset " + offset + " yet")
                     : waiting(hold, seen);
             if (waiting.isEmpty()) {
-                return Optional.of(done(hold, seen));
+                return Optional.of(done(hold, seen, nowMs));
             }
             return nowMs + MARGIN_MS < request.expiresMs()
                     ? Optional.empty()
-                    : Optional.of(failed("timed out: " + waiting.get()));
+                    : Optional.of(failed("timed out: " + waiting.get(), nowMs));
         } catch (NoAnswerException | IllegalArgumentException e) {
-            return Optional.of(failed(String.valueOf(e.getMessage())));
+            return Optional.of(failed(String.valueOf(e.getMessage()), nowMs));
         }
     }
 
@@ -87,11 +87,11 @@ final class HoldJob {
                 + (all.size() > MOST_NAMED ? ", and others" : "");
     }
 
-    private RecordValue.Outcome done(Hold hold, Response.Holds seen) {
+    private RecordValue.Outcome done(Hold hold, Response.Holds seen, long nowMs) {
         if (hold.isPending()
                 && !request.topicIds().stream()
                         .allMatch(id -> hold.equals(seen.holds().get(id)))) {
-            return failed("the switchover was aborted, has expired, or was taken over by a later command");
+            return failed("the switchover was aborted, has expired, or was taken over by a later command", nowMs);
         }
         Map<String, String> details = new HashMap<>();
         if (request.topicIds().isEmpty()) {
@@ -108,10 +108,10 @@ final class HoldJob {
         }
         String message =
                 hold.step() + " is in force for " + Plural.of(request.topicIds().size(), "topic");
-        return new RecordValue.Outcome(true, message, request.nodeId(), 0, details);
+        return new RecordValue.Outcome(true, message, request.nodeId(), nowMs, details);
     }
 
-    private RecordValue.Outcome failed(String why) {
-        return new RecordValue.Outcome(false, why, request.nodeId(), 0, Map.of());
+    private RecordValue.Outcome failed(String why, long nowMs) {
+        return new RecordValue.Outcome(false, why, request.nodeId(), nowMs, Map.of());
     }
 }

@@ -91,9 +91,7 @@ public final class HoldRequests implements StateTopic.Listener, AutoCloseable {
         open.remove(key);
         RecordValue.Outcome result = outcome.get();
         LOG.info("switchover of mirror {}: {}", key.mirror(), result.message());
-        RecordValue.Outcome dated =
-                new RecordValue.Outcome(result.done(), result.message(), nodeId, nowMs.getAsLong(), result.details());
-        writer.write(List.of(new StateRecord(new RecordKey.RequestOutcome(key.mirror(), key.requestId()), dated)))
+        writer.write(List.of(new StateRecord(new RecordKey.RequestOutcome(key.mirror(), key.requestId()), result)))
                 .exceptionally(problem -> {
                     LOG.warn(
                             "switchover of mirror {}: failed to write an outcome: {}",

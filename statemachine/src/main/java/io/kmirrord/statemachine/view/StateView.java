@@ -367,7 +367,7 @@ public final class StateView {
         return open(DaemonRequest.CheckRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
     }
 
-    /** Returns the requests to a node to write a hold that nobody has answered, expired ones left out. */
+    /** Returns a node's hold requests that have no outcome and have not expired. */
     public Map<RecordKey.Request, DaemonRequest.HoldRequest> openHolds(int nodeId, long nowMs) {
         return open(DaemonRequest.HoldRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
     }
