@@ -18,9 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -194,8 +197,18 @@ final class SwitchoverIT {
 
     @Test
     @Order(8)
-    void selectedTopicsSwitchAloneAndAGroupOnBothClustersNeedsConfirmation() {
+    void selectedTopicsSwitchAloneAndAGroupOnBothClustersNeedsConfirmation() throws Exception {
         String other = TO_EAST + " --topics t-other";
+        sites.run(ExitCode.OK, "--cluster east config west --set retry.max.attempts=77");
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "t-other");
+        AlterConfigOp larger =
+                new AlterConfigOp(new ConfigEntry("max.message.bytes", "2000000"), AlterConfigOp.OpType.SET);
+        sites.site("west")
+                .offsets()
+                .admin()
+                .incrementalAlterConfigs(Map.of(topic, List.of(larger)))
+                .all()
+                .get();
         try (Consumer<String, String> onWest = member("west");
                 Consumer<String, String> onEast = member("east")) {
             assertThat(onEast.assignment()).isEqualTo(onWest.assignment());
@@ -204,6 +217,19 @@ final class SwitchoverIT {
             assertThat(sites.run(ExitCode.OK, other + " --confirm-consumers"))
                     .contains("group billing has active members");
         }
+        assertThat(sites.run(ExitCode.OK, "--cluster west config east")).containsPattern("retry.max.attempts\\W+77");
+        assertThat(sites.site("east")
+                        .offsets()
+                        .admin()
+                        .describeConfigs(List.of(topic))
+                        .all()
+                        .get()
+                        .values()
+                        .iterator()
+                        .next()
+                        .entries())
+                .anyMatch(entry -> entry.name().equals("max.message.bytes")
+                        && entry.value().equals("2000000"));
         assertThat(write("east", "t-other")).isEqualTo("accepted");
         assertThat(write("west", "t-other")).isEqualTo("PolicyViolationException");
         requireWestActive();
