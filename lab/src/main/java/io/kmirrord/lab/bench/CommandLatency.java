@@ -2,12 +2,9 @@
 package io.kmirrord.lab.bench;
 
 import io.kmirrord.testkit.cluster.KafkaCluster;
-import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;
-import io.kmirrord.testkit.mirror.Bridges;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Daemons;
-import io.kmirrord.testkit.process.JavaCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,16 +73,12 @@ final class CommandLatency implements Benchmark {
     @Override
     public void measure(Run run) {
         Path dir = run.folder();
-        System.clearProperty(DaemonProcess.JVM_OPTIONS);
-        KafkaCluster source = builder("source", dir, run).start();
-        Bridges bridges = Bridges.ofThisBuild(dir);
-        run.cleanup().folder(bridges.socketDir());
-        KafkaCluster destination =
-                bridges.installIn(builder("destination", dir, run).brokers(3)).start();
-        Daemons daemons =
-                new Daemons(destination, bridges, dir.resolve("daemons"), JavaCommand.ownClassPath(), Map.of());
-        run.cleanup().process(daemons);
-        daemons.start();
+        // The second JIT compiler, in seven new JVMs, would occupy a small machine for longer than the whole benchmark.
+        KafkaCluster source = Testbed.plainBuilder("source", dir, run.cleanup()).start();
+        Destination started = Destination.start(
+                Testbed.plainBuilder("destination", dir, run.cleanup()).brokers(3), List.of(), dir, run.cleanup());
+        KafkaCluster destination = started.cluster();
+        Daemons daemons = started.daemons().start();
         InstalledMirrorctl mirrorctl = InstalledMirrorctl.copyTo(
                         dir.resolve("kmirrord"), destination.bootstrapServers())
                 .withArchive();
@@ -99,15 +92,6 @@ final class CommandLatency implements Benchmark {
         mirrorctl.seconds("sync", FIRST);
         timeReads(run, mirrorctl, "", run.rounds(3));
         timeChanges(run, mirrorctl, source);
-    }
-
-    /** Uses only the first JIT compiler: the second, in seven new JVMs, would occupy a small machine for longer than the whole benchmark. */
-    private static KafkaClusterBuilder builder(String name, Path dir, Run run) {
-        return KafkaCluster.builder()
-                .name(name)
-                .heapMb(512)
-                .baseDir(dir.resolve(name))
-                .trackedBy(run.cleanup()::process);
     }
 
     private static void timeChanges(Run run, InstalledMirrorctl mirrorctl, KafkaCluster source) {
@@ -157,11 +141,7 @@ final class CommandLatency implements Benchmark {
                     .boxed()
                     .collect(Collectors.toMap(
                             partition -> new TopicPartition(topic, partition), partition -> new OffsetAndMetadata(1)));
-            admin.alterConsumerGroupOffsets(topic, offsets)
-                    .all()
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .join();
+            Topics.result(admin.alterConsumerGroupOffsets(topic, offsets).all());
         }
     }
 }

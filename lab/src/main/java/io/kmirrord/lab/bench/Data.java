@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -48,21 +48,15 @@ enum Data {
         settings.putAll(producer());
         var samples = samples();
         var records = bytes / slowness / recordBytes;
-        var failure = new AtomicReference<Exception>();
         try (var writer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            for (long i = 0; i < records; i++) {
-                var partition = (int) (i / RECORDS_IN_A_ROW % partitions);
-                var value = samples[(int) (i % samples.length)];
-                var unused = writer.send(
-                        new ProducerRecord<byte[], byte[]>(topic, partition, null, value), (done, error) -> {
-                            if (error != null) {
-                                failure.set(error);
-                            }
-                        });
-            }
-        }
-        if (failure.get() != null) {
-            throw new IllegalStateException("not all records of " + topic + " were written", failure.get());
+            Writes.all(
+                    writer,
+                    LongStream.range(0, records)
+                            .mapToObj(i -> new ProducerRecord<byte[], byte[]>(
+                                    topic,
+                                    (int) (i / RECORDS_IN_A_ROW % partitions),
+                                    null,
+                                    samples[(int) (i % samples.length)])));
         }
         return records;
     }

@@ -10,12 +10,8 @@ import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.verb.Context;
 import io.kmirrord.testkit.cluster.KafkaCluster;
-import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;
-import io.kmirrord.testkit.mirror.Bridges;
-import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Daemons;
-import io.kmirrord.testkit.process.JavaCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,8 +31,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -46,11 +40,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Times the failover of many partitions, and their failback, which salvages and truncates a tail of every partition. Both clusters have
@@ -133,7 +125,6 @@ final class FailbackTime implements Benchmark {
 
     private record Round(Run run, Path dir, List<String> topics, List<TopicPartition> partitions) {
         private void measure() throws IOException {
-            System.setProperty(DaemonProcess.JVM_OPTIONS, "-Xmx512m");
             run.note("starting two clusters and creating " + partitions.size() + " partitions");
             Side west = start(WEST);
             Side east = start(EAST);
@@ -177,20 +168,14 @@ final class FailbackTime implements Benchmark {
 
         /** Starts a broker, but not yet its daemon. */
         private Side start(String name) {
-            Bridges bridges = Bridges.ofThisBuild(dir.resolve(name + "-bridges"));
-            run.cleanup().folder(bridges.socketDir());
-            KafkaClusterBuilder builder = KafkaCluster.builder()
-                    .name(name)
-                    .heapMb(2_048)
-                    .baseDir(dir.resolve(name))
-                    .trackedBy(run.cleanup()::process);
-            KafkaCluster cluster = bridges.installIn(builder).start();
-            Daemons daemons =
-                    new Daemons(cluster, bridges, dir.resolve(name + "-daemons"), JavaCommand.ownClassPath(), Map.of());
-            run.cleanup().process(daemons);
-            Admin admin = cluster.admin();
+            Destination started = Destination.start(
+                    Testbed.plainBuilder(name, dir, run.cleanup()).heapMb(2_048),
+                    List.of("-Xmx512m"),
+                    dir.resolve(name + "-mirroring"),
+                    run.cleanup());
+            Admin admin = started.cluster().admin();
             run.cleanup().process(admin);
-            return new Side(cluster, daemons, admin);
+            return new Side(started.cluster(), started.daemons(), admin);
         }
 
         /** Waits for liveness: a daemon is not ready until the first mirror has created the state topic. */
@@ -212,12 +197,7 @@ final class FailbackTime implements Benchmark {
                 List<NewTopic> some = topics.subList(from, Math.min(topics.size(), from + TOPICS_PER_REQUEST)).stream()
                         .map(topic -> new NewTopic(topic, PARTITIONS_PER_TOPIC, (short) 1))
                         .toList();
-                west.admin()
-                        .createTopics(some)
-                        .all()
-                        .toCompletionStage()
-                        .toCompletableFuture()
-                        .join();
+                Topics.result(west.admin().createTopics(some).all());
             }
             awaitEnds(west, 0);
             write(west, "common", 1);
@@ -251,20 +231,15 @@ final class FailbackTime implements Benchmark {
                     "delivery.timeout.ms", (int) PATIENCE.toMillis());
             try (KafkaProducer<String, String> producer =
                     new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-                AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-                for (TopicPartition partition : partitions) {
-                    for (int index = 0; index < records; index++) {
-                        Future<RecordMetadata> unused = producer.send(
-                                new ProducerRecord<>(
-                                        partition.topic(), partition.partition(), null, value(kind, partition, index)),
-                                (written, error) -> failure.compareAndSet(null, error));
-                    }
-                }
-                producer.flush();
-                if (failure.get() != null) {
-                    throw new IllegalStateException(
-                            "a write to " + side.cluster().name() + " failed", failure.get());
-                }
+                Writes.all(
+                        producer,
+                        partitions.stream()
+                                .flatMap(partition -> IntStream.range(0, records)
+                                        .mapToObj(index -> new ProducerRecord<String, String>(
+                                                partition.topic(),
+                                                partition.partition(),
+                                                null,
+                                                value(kind, partition, index)))));
             }
         }
 

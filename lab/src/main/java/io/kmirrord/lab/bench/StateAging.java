@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
+import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import java.nio.charset.StandardCharsets;
@@ -10,9 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
@@ -21,20 +21,18 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the state topic and the progress topic the contents that they have after a long time, by repeating the records that
  * daemons write periodically. No daemon may run meanwhile. Not thread-safe.
  */
 record StateAging(KafkaCluster cluster) {
-    private static final String STATE = "__mirror_state";
-    private static final String PROGRESS = "__mirror_progress";
+    private static final String STATE = StateTopicConfig.DEFAULT_STATE_TOPIC;
+    private static final String PROGRESS = StateTopicConfig.DEFAULT_PROGRESS_TOPIC;
 
     /** The defaults of heartbeats, and of group sync and progress reports. */
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
@@ -55,15 +53,18 @@ record StateAging(KafkaCluster cluster) {
         List<ConsumerRecord<byte[], byte[]>> heartbeats = newest(state, "\"type\":\"Heartbeat\"");
         List<ConsumerRecord<byte[], byte[]>> syncs = newest(state, "\"type\":\"GroupSync\"");
         Map<String, String> original = configure(HURRIED);
-        try (KafkaProducer<byte[], byte[]> producer =
-                producer(Map.of("compression.type", "lz4", "batch.size", 500_000, "linger.ms", 100))) {
+        List<Integer> brokers = cluster.brokers().stream().map(KafkaNode::id).toList();
+        try (Topics topics = new Topics(cluster);
+                KafkaProducer<byte[], byte[]> producer =
+                        producer(Map.of("compression.type", "lz4", "batch.size", 500_000, "linger.ms", 100))) {
             repeat(producer, heartbeats, period.dividedBy(HEARTBEAT));
             repeat(producer, syncs, period.dividedBy(SYNC));
             Topics.await("the cleaner has compacted " + STATE, () -> {
                 // A segment is rolled only by a write.
                 repeat(producer, heartbeats, 1);
                 repeat(producer, syncs, 1);
-                return largestPartitionBytes() < 100_000;
+                // Includes followers, whose cleaners would otherwise run during the measurement.
+                return topics.logBytes(STATE, brokers).max().orElseThrow() < 100_000;
             });
         }
         configure(original);
@@ -86,18 +87,13 @@ record StateAging(KafkaCluster cluster) {
 
     private static void repeat(
             KafkaProducer<byte[], byte[]> producer, List<ConsumerRecord<byte[], byte[]>> records, long times) {
-        AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-        for (long i = 0; i < times; i++) {
-            for (ConsumerRecord<byte[], byte[]> record : records) {
-                Future<RecordMetadata> unused = producer.send(
-                        new ProducerRecord<>(record.topic(), record.partition(), record.key(), record.value()),
-                        (written, error) -> failure.compareAndSet(null, error));
-            }
-        }
-        producer.flush();
-        if (failure.get() != null) {
-            throw new IllegalStateException("cannot repeat the records of the daemons", failure.get());
-        }
+        Writes.all(
+                producer,
+                LongStream.range(0, times)
+                        .boxed()
+                        .flatMap(time -> records.stream())
+                        .map(record -> new ProducerRecord<>(
+                                record.topic(), record.partition(), record.key(), record.value())));
     }
 
     /** Returns the last record of each key that contains a text. */
@@ -132,46 +128,17 @@ record StateAging(KafkaCluster cluster) {
         return records;
     }
 
-    /** Includes followers, whose cleaners would otherwise run during the measurement. */
-    private long largestPartitionBytes() {
-        try (Admin admin = cluster.admin()) {
-            return admin
-                    .describeLogDirs(
-                            cluster.brokers().stream().map(KafkaNode::id).toList())
-                    .allDescriptions()
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .join()
-                    .values()
-                    .stream()
-                    .flatMap(dirs -> dirs.values().stream())
-                    .flatMap(dir -> dir.replicaInfos().entrySet().stream())
-                    .filter(replica -> replica.getKey().topic().equals(STATE))
-                    .mapToLong(replica -> replica.getValue().size())
-                    .max()
-                    .orElseThrow();
-        }
-    }
-
     /** Sets configs of the state topic, and returns their previous values. */
     private Map<String, String> configure(Map<String, String> configs) {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, STATE);
         try (Admin admin = cluster.admin()) {
-            Config before = Objects.requireNonNull(admin.describeConfigs(List.of(topic))
-                    .all()
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .join()
-                    .get(topic));
+            Config before = Objects.requireNonNull(
+                    Topics.result(admin.describeConfigs(List.of(topic)).all()).get(topic));
             List<AlterConfigOp> changes = configs.entrySet().stream()
                     .map(config -> new AlterConfigOp(
                             new ConfigEntry(config.getKey(), config.getValue()), AlterConfigOp.OpType.SET))
                     .toList();
-            admin.incrementalAlterConfigs(Map.of(topic, changes))
-                    .all()
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .join();
+            Topics.result(admin.incrementalAlterConfigs(Map.of(topic, changes)).all());
             return configs.keySet().stream()
                     .collect(Collectors.toMap(
                             name -> name, name -> before.get(name).value()));

@@ -6,8 +6,6 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.fault.FaultLink;
-import io.kmirrord.testkit.mirror.Bridges;
-import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Daemons;
 import io.kmirrord.testkit.process.FreePorts;
 import io.kmirrord.testkit.process.JavaCommand;
@@ -52,7 +50,6 @@ record Testbed(
     private static final String LISTENER = "FAR";
 
     static Testbed start(Network network, int replicas, Path dir, Cleanup cleanup) {
-        System.setProperty(DaemonProcess.JVM_OPTIONS, String.join(" ", JavaCommand.BOTH_COMPILERS));
         var ports = FreePorts.pick(1 + replicas, new Random());
         var reachable = ports.get(0);
         Optional<FaultLink> relay = Optional.empty();
@@ -87,18 +84,21 @@ record Testbed(
             far.put("ssl.truststore.type", "PEM");
             far.put("ssl.truststore.location", authority.trustPem().toString());
         }
-        var bridges = Bridges.ofThisBuild(dir);
-        cleanup.folder(bridges.socketDir());
         var runningSource = source.start();
-        var destination = bridges.installIn(builder("destination", dir, cleanup).brokers(replicas))
-                .start();
-        var daemons = new Daemons(destination, bridges, dir.resolve("daemons"), JavaCommand.ownClassPath(), Map.of());
-        cleanup.process(daemons);
+        Destination destination = Destination.start(
+                builder("destination", dir, cleanup).brokers(replicas), JavaCommand.BOTH_COMPILERS, dir, cleanup);
         Topics sourceTopics = new Topics(runningSource);
         cleanup.process(sourceTopics);
-        Topics destinationTopics = new Topics(destination);
+        Topics destinationTopics = new Topics(destination.cluster());
         cleanup.process(destinationTopics);
-        return new Testbed(runningSource, destination, sourceTopics, destinationTopics, daemons.start(), far, relay);
+        return new Testbed(
+                runningSource,
+                destination.cluster(),
+                sourceTopics,
+                destinationTopics,
+                destination.daemons().start(),
+                far,
+                relay);
     }
 
     /** Returns the ids of the source's other brokers. */
@@ -147,8 +147,7 @@ record Testbed(
             return Speed.measure(copier, topic, before, copier.untimed(), Duration.ofSeconds(6));
         } finally {
             // A follower is only removed once it has everything. A daemon would take the short delay for the link's
-            // round trip,
-            // and then read ahead less for five minutes.
+            // round trip, and then read ahead less for five minutes.
             if (copier instanceof Follower) {
                 delay(Network.RELAYED);
             }
@@ -174,16 +173,21 @@ record Testbed(
         relay.ifPresent(link -> link.change(conditions -> conditions.withDelay(oneWay)));
     }
 
-    static KafkaClusterBuilder builder(String name, Path dir, Cleanup cleanup) {
-        var builder = KafkaCluster.builder()
+    /** Returns brokers that use only the first JIT compiler. */
+    static KafkaClusterBuilder plainBuilder(String name, Path dir, Cleanup cleanup) {
+        return KafkaCluster.builder()
                 .name(name)
                 .heapMb(512)
+                .baseDir(dir.resolve(name))
+                .trackedBy(cleanup::process);
+    }
+
+    static KafkaClusterBuilder builder(String name, Path dir, Cleanup cleanup) {
+        var builder = plainBuilder(name, dir, cleanup)
                 // What was deleted is not written to the disk while the next copy is timed. With 0, a broker wakes up
                 // every millisecond.
                 .property("log.segment.delete.delay.ms", "100")
-                .property("log.initial.task.delay.ms", "100")
-                .baseDir(dir.resolve(name))
-                .trackedBy(cleanup::process);
+                .property("log.initial.task.delay.ms", "100");
         JavaCommand.BOTH_COMPILERS.forEach(builder::jvmOption);
         return builder;
     }

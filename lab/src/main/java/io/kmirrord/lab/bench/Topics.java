@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -73,12 +74,16 @@ final class Topics implements AutoCloseable {
 
     /** Returns the size of the logs of a topic on these brokers together. */
     long bytes(String name, List<Integer> brokers) {
+        return logBytes(name, brokers).sum();
+    }
+
+    /** Returns the size of each log of a topic on these brokers. */
+    LongStream logBytes(String name, List<Integer> brokers) {
         return result(admin.describeLogDirs(brokers).allDescriptions()).values().stream()
                 .flatMap(folders -> folders.values().stream())
                 .flatMap(folder -> folder.replicaInfos().entrySet().stream())
                 .filter(replica -> replica.getKey().topic().equals(name))
-                .mapToLong(replica -> replica.getValue().size())
-                .sum();
+                .mapToLong(replica -> replica.getValue().size());
     }
 
     /** Gives all partitions of a topic other replicas, once none of them is on its way: Kafka would forget to remove what came so far. */
@@ -100,7 +105,7 @@ final class Topics implements AutoCloseable {
         }
     }
 
-    private static <T> T result(KafkaFuture<T> answer) {
+    static <T> T result(KafkaFuture<T> answer) {
         return answer.toCompletionStage().toCompletableFuture().join();
     }
 

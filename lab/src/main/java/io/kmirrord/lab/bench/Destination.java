@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.lab.bench;
+
+import io.kmirrord.lab.site.Cleanup;
+import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
+import io.kmirrord.testkit.mirror.Bridges;
+import io.kmirrord.testkit.mirror.DaemonProcess;
+import io.kmirrord.testkit.mirror.Daemons;
+import io.kmirrord.testkit.process.JavaCommand;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** A running cluster with the bridge in each broker, and its daemons. */
+record Destination(KafkaCluster cluster, Daemons daemons) {
+
+    /** Starts the brokers, but not yet the daemons. */
+    static Destination start(KafkaClusterBuilder brokers, List<String> daemonJvmOptions, Path dir, Cleanup cleanup) {
+        Bridges bridges = Bridges.ofThisBuild(dir);
+        cleanup.folder(bridges.socketDir());
+        KafkaCluster cluster = bridges.installIn(brokers).start();
+        System.setProperty(DaemonProcess.JVM_OPTIONS, String.join(" ", daemonJvmOptions));
+        try {
+            Daemons daemons =
+                    new Daemons(cluster, bridges, dir.resolve("daemons"), JavaCommand.ownClassPath(), Map.of());
+            cleanup.process(daemons);
+            return new Destination(cluster, daemons);
+        } finally {
+            System.clearProperty(DaemonProcess.JVM_OPTIONS);
+        }
+    }
+}
