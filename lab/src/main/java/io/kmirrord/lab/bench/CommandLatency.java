@@ -75,7 +75,7 @@ final class CommandLatency implements Benchmark {
         Path dir = run.folder();
         // The second JIT compiler, in seven new JVMs, would occupy a small machine for longer than the whole benchmark.
         KafkaCluster source = Testbed.plainBuilder("source", dir, run.cleanup()).start();
-        Destination started = Destination.start(
+        BridgedCluster started = BridgedCluster.start(
                 Testbed.plainBuilder("destination", dir, run.cleanup()).brokers(3), List.of(), dir, run.cleanup());
         KafkaCluster destination = started.cluster();
         Daemons daemons = started.daemons().start();

@@ -168,7 +168,7 @@ final class FailbackTime implements Benchmark {
 
         /** Starts a broker, but not yet its daemon. */
         private Side start(String name) {
-            Destination started = Destination.start(
+            BridgedCluster started = BridgedCluster.start(
                     Testbed.plainBuilder(name, dir, run.cleanup()).heapMb(2_048),
                     List.of("-Xmx512m"),
                     dir.resolve(name + "-mirroring"),

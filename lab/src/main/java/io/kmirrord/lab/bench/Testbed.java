@@ -85,7 +85,7 @@ record Testbed(
             far.put("ssl.truststore.location", authority.trustPem().toString());
         }
         var runningSource = source.start();
-        Destination destination = Destination.start(
+        BridgedCluster destination = BridgedCluster.start(
                 builder("destination", dir, cleanup).brokers(replicas), JavaCommand.BOTH_COMPILERS, dir, cleanup);
         Topics sourceTopics = new Topics(runningSource);
         cleanup.process(sourceTopics);

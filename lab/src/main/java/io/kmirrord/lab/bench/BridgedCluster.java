@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 
 /** A running cluster with the bridge in each broker, and its daemons. */
-record Destination(KafkaCluster cluster, Daemons daemons) {
+record BridgedCluster(KafkaCluster cluster, Daemons daemons) {
 
     /** Starts the brokers, but not yet the daemons. */
-    static Destination start(KafkaClusterBuilder brokers, List<String> daemonJvmOptions, Path dir, Cleanup cleanup) {
+    static BridgedCluster start(KafkaClusterBuilder brokers, List<String> daemonJvmOptions, Path dir, Cleanup cleanup) {
         Bridges bridges = Bridges.ofThisBuild(dir);
         cleanup.folder(bridges.socketDir());
         KafkaCluster cluster = bridges.installIn(brokers).start();
@@ -25,7 +25,7 @@ record Destination(KafkaCluster cluster, Daemons daemons) {
             Daemons daemons =
                     new Daemons(cluster, bridges, dir.resolve("daemons"), JavaCommand.ownClassPath(), Map.of());
             cleanup.process(daemons);
-            return new Destination(cluster, daemons);
+            return new BridgedCluster(cluster, daemons);
         } finally {
             System.clearProperty(DaemonProcess.JVM_OPTIONS);
         }
