@@ -8,7 +8,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * One connection to the bridge of the local broker or controller. Thread-safe; no method blocks but {@link #close}.
  * Requests are written in the order of the calls and are not awaited before the next is written; those with the same
- * {@link Request#orderedBy} are carried out in that order, the others in any.
+ * {@link Request#orderedBy} are carried out in that order, the others in any. Above 4,000 unanswered requests, further
+ * ones wait in the client.
  *
  * <p>The connection is made anew for ever, with back-off, until {@link #close}. A request in flight when the
  * connection breaks fails with {@link java.io.IOException}; whether it was carried out is not known. A request handed in

@@ -19,10 +19,14 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One connection of a client, from connect to loss. Confined to the client's thread. */
@@ -31,6 +35,11 @@ final class ClientConnection {
     private static final long HELLO_ID = 1;
     private static final int SOCKET_BUFFER_BYTES = 1 << 20;
 
+    /** Below the bridge's default {@code max.requests.in.flight}, which a command on thousands of partitions would exceed. */
+    private static final int MAX_PENDING = 4_000;
+
+    private static final long EXPIRE_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final ClientConfig config;
     private final ClientLoop loop;
     private final SocketChannel channel;
@@ -38,7 +47,12 @@ final class ClientConnection {
     private final FrameReader reader;
     private final FrameWriter writer = new FrameWriter();
     private final Map<Long, PendingRequest<?>> pending = new LinkedHashMap<>();
+
+    /** Requests that wait for room in {@link #pending}. */
+    private final Queue<PendingRequest<?>> unsent = new ArrayDeque<>();
+
     private final long helloDeadlineNs;
+    private long expireAtNs = System.nanoTime();
     private @Nullable WatchListener listener;
     /** 0 while the watch is not requested. */
     private long watchId;
@@ -81,6 +95,17 @@ final class ClientConnection {
     }
 
     void send(PendingRequest<?> request) {
+        unsent.add(request);
+        sendUnsent();
+    }
+
+    private void sendUnsent() {
+        while (pending.size() < MAX_PENDING && !unsent.isEmpty()) {
+            enqueue(unsent.remove());
+        }
+    }
+
+    private void enqueue(PendingRequest<?> request) {
         long id = ++lastId;
         EncodedFrame frame;
         try {
@@ -131,9 +156,13 @@ final class ClientConnection {
         askForWatch();
         writer.write(channel);
         readAll();
+        if (nowNs - expireAtNs >= 0) {
+            expireAtNs = nowNs + EXPIRE_EVERY_NS;
+            expire(nowNs);
+        }
+        sendUnsent();
         askForWatch();
         writer.write(channel);
-        expire(nowNs);
         key.interestOps(SelectionKey.OP_READ | (writer.isEmpty() ? 0 : SelectionKey.OP_WRITE));
     }
 
@@ -205,6 +234,15 @@ final class ClientConnection {
         if (version == 0 && nowNs - helloDeadlineNs > 0) {
             throw new IOException("no response to HELLO within " + config.requestTimeout());
         }
+        for (Iterator<PendingRequest<?>> waiting = unsent.iterator(); waiting.hasNext(); ) {
+            PendingRequest<?> request = waiting.next();
+            if (nowNs - request.deadlineNs > 0) {
+                waiting.remove();
+                request.fail(new IOException(Frames.nameOf(request.request)
+                        + " was not sent in time, because the bridge has not responded to " + MAX_PENDING
+                        + " earlier requests"));
+            }
+        }
         List<Long> late = new ArrayList<>();
         pending.forEach((id, request) -> {
             if (nowNs - request.deadlineNs > 0) {
@@ -233,8 +271,10 @@ final class ClientConnection {
             LOG.log(System.Logger.Level.DEBUG, "close", e);
         }
         writer.abandon();
-        List<PendingRequest<?>> failed = List.copyOf(pending.values());
+        List<PendingRequest<?>> failed = new ArrayList<>(pending.values());
+        failed.addAll(unsent);
         pending.clear();
+        unsent.clear();
         failed.forEach(request -> request.fail(why));
         WatchListener follower = listener;
         if (follower != null) {

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class BridgeClientTest {
@@ -120,6 +123,61 @@ class BridgeClientTest {
             alone.answer.get(10, TimeUnit.SECONDS);
             new Sent(client, append(0, 1, ByteBuffer.allocate(10))).answer.get(10, TimeUnit.SECONDS);
         }
+    }
+
+    @Test
+    void moreRequestsThanTheBridgeAcceptsWaitInTheClientAndKeepTheirOrder() throws Exception {
+        try (ServerFixture fixture = new ServerFixture(Map.of())) {
+            CountDownLatch go = new CountDownLatch(1);
+            List<Long> order = Collections.synchronizedList(new ArrayList<>());
+            fixture.operations.script(request -> {
+                assertThat(go.await(30, TimeUnit.SECONDS)).isTrue();
+                order.add(((Request.Append) request).expectedEndOffset());
+                return FakeOperations.byDefault(request);
+            });
+            List<Sent> sent = flood(fixture, fixture.client());
+            go.countDown();
+            for (Sent one : sent) {
+                one.answer.get(30, TimeUnit.SECONDS);
+            }
+            assertThat(order).hasSize(sent.size()).isSorted();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void requestsThatWaitInTheClientFailWithACloseOrTheirTimeout(boolean close) throws Exception {
+        try (ServerFixture fixture = new ServerFixture(Map.of())) {
+            CountDownLatch go = new CountDownLatch(1);
+            fixture.operations.script(request -> {
+                assertThat(go.await(30, TimeUnit.SECONDS)).isTrue();
+                return FakeOperations.byDefault(request);
+            });
+            BridgeClient client =
+                    fixture.client(fixture.clientConfig(1 << 20, 64 << 20, Duration.ofSeconds(close ? 50 : 4)));
+            List<Sent> sent = flood(fixture, client);
+            if (close) {
+                client.close();
+            }
+            for (Sent one : sent) {
+                // A request that got room after an earlier one's timeout is rejected by the bridge.
+                assertThat(one.failure()).isInstanceOfAny(IOException.class, BridgeException.class);
+                assertThat(one.releases).hasValue(1);
+            }
+            assertThat(client.inFlightBytes()).isZero();
+            go.countDown();
+        }
+    }
+
+    private static List<Sent> flood(ServerFixture fixture, BridgeClient client) throws Exception {
+        List<Sent> sent = new ArrayList<>();
+        for (int offset = 0; offset < 10_000; offset++) {
+            sent.add(new Sent(client, append(0, offset, ByteBuffer.allocate(10))));
+        }
+        await(
+                "the bridge is full",
+                () -> fixture.server().counters().requestsInFlight.get() >= 4_000);
+        return sent;
     }
 
     @Test
