@@ -31,13 +31,19 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     /** Far above the window of a quota. A peer that asks for weeks must be noticed: it does not answer after this time. */
     private static final int MOST_THROTTLE_MS = 300_000;
 
+    /**
+     * A broker reads one request of a connection at a time. Thousands of small ones overrun its socket's memory before they fill the
+     * TCP window, and the retransmissions then stall the connection until it times out.
+     */
+    private static final int MOST_IN_FLIGHT = 64;
+
     private final Peer peer;
     private final String clientId;
     private final Channel channel;
     private final FrameReader frames;
     private final CompletableFuture<Connection> closed = new CompletableFuture<>();
     private final Deque<InFlight<?>> inFlight = new ArrayDeque<>();
-    /** Calls that wait for the end of a throttle time or for a new login, in order. */
+    /** Calls that wait for the end of a throttle time, for a new login or for earlier responses, in order. */
     private final Deque<Runnable> held = new ArrayDeque<>();
 
     private final SessionRenewal renewal;
@@ -118,12 +124,16 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     void whenUnthrottled(Runnable action) {
         assert channel.eventLoop().inEventLoop();
         renewal.startIfDue();
-        if (throttled()) {
+        if (mustWait()) {
             held.add(action);
             renewIfQuiet();
         } else {
             action.run();
         }
+    }
+
+    private boolean mustWait() {
+        return throttled() || inFlight.size() >= MOST_IN_FLIGHT;
     }
 
     private void renewIfQuiet() {
@@ -222,6 +232,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
         served |= call.api() != ApiMessageType.API_VERSIONS;
         throttle(answer.throttleTimeMs());
+        // Before the completion, whose calls would overtake those that wait.
+        release();
         entry.complete(answer.value());
         renewIfQuiet();
     }
@@ -255,7 +267,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void release() {
-        while (!throttled() && !held.isEmpty()) {
+        while (!mustWait() && !held.isEmpty()) {
             held.remove().run();
         }
     }

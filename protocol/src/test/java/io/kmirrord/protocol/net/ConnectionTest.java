@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -112,6 +113,31 @@ final class ConnectionTest {
         answer(1, "two", 0);
         assertThat(second.join().clusterId()).isEqualTo("two");
         assertThat(connection.served()).isTrue();
+    }
+
+    @Test
+    void aFloodOfRequestsIsSentAsResponsesArriveAndKeepsItsOrder() {
+        List<CompletableFuture<MetadataResponseData>> flood =
+                Stream.generate(this::ask).limit(1_000).toList();
+        for (int id = 0; id < 64; id++) {
+            assertThat(sent()).isEqualTo(id);
+        }
+        for (int id = 0; id < flood.size(); id++) {
+            assertThat(sent()).isEqualTo(-1);
+            answer(id, "cluster " + id, 0);
+            assertThat(flood.get(id).join().clusterId()).isEqualTo("cluster " + id);
+            assertThat(sent()).isEqualTo(id + 64 < flood.size() ? id + 64 : -1);
+        }
+    }
+
+    @Test
+    void requestsThatWaitForRoomFailWithTheConnection() {
+        List<CompletableFuture<MetadataResponseData>> flood =
+                Stream.generate(this::ask).limit(1_000).toList();
+        channel.advanceTimeBy(31, TimeUnit.SECONDS);
+        channel.runPendingTasks();
+        assertThat(flood)
+                .allSatisfy(request -> assertThat(error(request).category()).isEqualTo(ErrorCategory.RETRY));
     }
 
     @Test
