@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -101,13 +102,18 @@ public final class Waiter {
 
     private <T> T poll(Supplier<T> check, Predicate<T> enough) {
         while (true) {
+            long startNanos = System.nanoTime();
             var seen = check.get();
+            long tookNanos = System.nanoTime() - startNanos;
             var left = deadlineNanos - System.nanoTime();
             if (left <= 0 || enough.test(seen)) {
                 return seen;
             }
             try {
-                var pause = Duration.ofNanos(left);
+                // A check covers every partition and runs on the thread that reads the changes, so it leaves that
+                // thread time to read.
+                TimeUnit.NANOSECONDS.sleep(Math.min(Math.min(left, 2 * tookNanos), CHECK_EVERY.toNanos()));
+                var pause = Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime()));
                 destination.awaitChange(pause.compareTo(CHECK_EVERY) < 0 ? pause : CHECK_EVERY);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

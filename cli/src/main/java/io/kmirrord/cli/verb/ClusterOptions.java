@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.CommonClientConfigs;
 import picocli.CommandLine.Option;
 
 /** Options of every verb that talks to a cluster; accepted before the verb and after it. Filled by the parser. */
@@ -169,6 +170,9 @@ public final class ClusterOptions {
         if (properties.getOrDefault("bootstrap.servers", "").toString().isBlank()) {
             throw CliError.NO_BOOTSTRAP.with();
         }
+        // No tool reads the client metrics of a command, and registering them slows its start.
+        properties.putIfAbsent(CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, "");
+        properties.putIfAbsent(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, "false");
         try {
             return new StateTopicConfig(
                     properties,

@@ -25,15 +25,17 @@ public final class StateClients {
      * @return completes when the view was read to its end once; fails with {@link StateTopicException}
      */
     public static CompletableFuture<StateTopic> open(StateTopicConfig config, boolean create) {
-        return Opening.start(config, create, false, false);
+        return Opening.start(config, create, Opening.Use.LASTING);
     }
 
-    /**
-     * As {@link #open}, for a command: it opens and closes sooner, but fetches more often, and neither reports nor counts a heartbeat
-     * that a later one has already replaced.
-     */
+    /** As {@link #open} of a topic that exists, but neither reports nor counts a heartbeat or partition state that is already replaced. */
+    public static CompletableFuture<StateTopic> openCurrent(StateTopicConfig config) {
+        return Opening.start(config, false, Opening.Use.CURRENT);
+    }
+
+    /** As {@link #openCurrent}, for a command: it opens and closes sooner, but fetches more often. */
     public static CompletableFuture<StateTopic> openBriefly(StateTopicConfig config, boolean create) {
-        return Opening.start(config, create, false, true);
+        return Opening.start(config, create, Opening.Use.BRIEF);
     }
 
     /**
@@ -41,7 +43,7 @@ public final class StateClients {
      * {@link StateTopic#unreadable}.
      */
     public static CompletableFuture<StateTopic> openReadable(StateTopicConfig config) {
-        return Opening.start(config, false, true, true);
+        return Opening.start(config, false, Opening.Use.READABLE);
     }
 
     /**

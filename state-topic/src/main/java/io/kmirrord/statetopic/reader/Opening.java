@@ -47,28 +47,30 @@ public final class Opening {
 
     private final StateTopicConfig config;
     private final boolean create;
-    private final boolean readableOnly;
-    private final boolean brief;
+    private final Use use;
     private final Answers answers;
     private final CompletableFuture<StateTopic> opened = new CompletableFuture<>();
 
-    private Opening(StateTopicConfig config, boolean create, boolean readableOnly, boolean brief) {
+    /** What the topic is opened for; see the methods of {@link io.kmirrord.statetopic.client.StateClients}. */
+    public enum Use {
+        LASTING,
+        /** Without replaced heartbeats and partition states, as the following ones. */
+        CURRENT,
+        BRIEF,
+        /** Brief, and without the partitions that have no leader. */
+        READABLE
+    }
+
+    private Opening(StateTopicConfig config, boolean create, Use use) {
         this.config = config;
         this.create = create;
-        this.readableOnly = readableOnly;
-        this.brief = brief;
+        this.use = use;
         this.answers = new Answers(config, Deadline.in(config.timeout()));
     }
 
-    /**
-     * See {@link io.kmirrord.statetopic.client.StateClients#open}.
-     *
-     * @param readableOnly leave out partitions without a leader
-     * @param brief see {@link io.kmirrord.statetopic.client.StateClients#openBriefly}
-     */
-    public static CompletableFuture<StateTopic> start(
-            StateTopicConfig config, boolean create, boolean readableOnly, boolean brief) {
-        Opening opening = new Opening(config, create, readableOnly, brief);
+    /** See {@link io.kmirrord.statetopic.client.StateClients#open}. */
+    public static CompletableFuture<StateTopic> start(StateTopicConfig config, boolean create, Use use) {
+        Opening opening = new Opening(config, create, use);
         Threads.start("kmirrord-state-view", opening::run);
         return opening.opened;
     }
@@ -99,7 +101,8 @@ public final class Opening {
         TopicMonitor monitor = new TopicMonitor(admin, config, CHECK_TIMEOUT);
         Set<Integer> partitions = partitions(monitor);
         Map<Integer, Long> starts = offsets(monitor, partitions, OffsetSpec.earliest());
-        RecordIntake intake = new RecordIntake(brief);
+        boolean brief = use == Use.BRIEF || use == Use.READABLE;
+        RecordIntake intake = new RecordIntake();
         HealthRules judge = new HealthRules(config.stateTopic(), topic.id(), starts, PATIENCE_MS);
         try (LogReader reader = new LogReader(AnswerLimit.of(new KafkaConsumer<byte[], byte[]>(
                 brief ? ClientSettings.briefConsumer(config) : ClientSettings.consumer(config))))) {
@@ -108,7 +111,7 @@ public final class Opening {
                     ? Optional.of(new HangingTransactions(
                             admin, config.stateTopic(), Math.toIntExact(CHECK_TIMEOUT.toMillis())))
                     : Optional.empty();
-            ViewThread thread = new ViewThread(reader, monitor, judge, intake, transactions);
+            ViewThread thread = new ViewThread(reader, monitor, judge, intake, use != Use.LASTING, transactions);
             KafkaStateTopic client = new KafkaStateTopic(
                     topic, config.timeout(), thread, monitor, intake, partitions, Thread.currentThread());
             readAll(client, thread);
@@ -138,7 +141,7 @@ public final class Opening {
 
     private Set<Integer> partitions(TopicMonitor monitor) {
         Set<Integer> all = IntStream.range(0, StatePartitions.COUNT).boxed().collect(Collectors.toSet());
-        if (readableOnly) {
+        if (use == Use.READABLE) {
             all.retainAll(answers.get(monitor.leaders(), "looking up the leaders of topic " + config.stateTopic())
                     .keySet());
         }

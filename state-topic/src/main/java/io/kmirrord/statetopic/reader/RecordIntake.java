@@ -12,32 +12,28 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Decodes consumed records and applies them to the view. Confined to the view's thread, but for the counters. */
 final class RecordIntake {
-    /** Keys have one canonical form. */
-    private static final byte[] HEARTBEAT = "{\"type\":\"Heartbeat\",".getBytes(StandardCharsets.UTF_8);
+    /** Starts of the keys that have one writer, so that their last record is the newest. Keys have one canonical form. */
+    private static final List<byte[]> ONE_WRITER = Stream.of("Heartbeat", "MirrorPartitionState")
+            .map(type -> ("{\"type\":\"" + type + "\",").getBytes(StandardCharsets.UTF_8))
+            .toList();
+
+    private record Taken(ConsumerRecord<byte[], byte[]> record, Decoded decoded) {}
 
     private final StateCodec codec = new StateCodec();
     private final StateView view = new StateView();
     private final SkippedRecords skipped = new SkippedRecords();
     private final AtomicLong read = new AtomicLong();
-
-    private final boolean skipsReplacedHeartbeats;
-
-    RecordIntake() {
-        this(false);
-    }
-
-    RecordIntake(boolean skipsReplacedHeartbeats) {
-        this.skipsReplacedHeartbeats = skipsReplacedHeartbeats;
-    }
 
     StateView view() {
         return view;
@@ -56,36 +52,43 @@ final class RecordIntake {
         return view.records().stream().anyMatch(record -> !(record.key() instanceof RecordKey.Magic));
     }
 
+    /** Returns what could be read, in order; the view contains it. */
+    List<StateRecord> take(Iterable<ConsumerRecord<byte[], byte[]>> records) {
+        List<Taken> all = new ArrayList<>();
+        records.forEach(record -> all.add(new Taken(record, decode(record))));
+        return apply(all);
+    }
+
     /**
-     * Returns the records without the heartbeats that a later one of them replaces, as compaction would. Up to 70 minutes of
-     * heartbeats are not compacted yet, and decoding them would take longer than the rest of a command.
+     * As {@link #take}, but without the heartbeats and partition states that a later one replaces, as after compaction. Up to 70
+     * minutes are not compacted yet, and decoding them would take longer than the rest of a command.
      */
-    List<ConsumerRecord<byte[], byte[]>> withoutReplacedHeartbeats(Iterable<ConsumerRecord<byte[], byte[]>> records) {
+    List<StateRecord> takeNewest(Iterable<ConsumerRecord<byte[], byte[]>> records) {
         Deque<ConsumerRecord<byte[], byte[]>> newestFirst = new ArrayDeque<>();
         records.forEach(newestFirst::push);
         Set<ByteBuffer> replaced = new HashSet<>();
-        Deque<ConsumerRecord<byte[], byte[]>> kept = new ArrayDeque<>();
+        Deque<Taken> kept = new ArrayDeque<>();
         for (ConsumerRecord<byte[], byte[]> record : newestFirst) {
             byte[] key = record.key();
-            if (key == null || !isHeartbeat(key)) {
-                kept.push(record);
+            if (key == null || !hasOneWriter(key)) {
+                kept.push(new Taken(record, decode(record)));
             } else if (!replaced.contains(ByteBuffer.wrap(key))) {
-                kept.push(record);
-                if (decode(record) instanceof Decoded.Known) {
+                Decoded decoded = decode(record);
+                kept.push(new Taken(record, decoded));
+                if (decoded instanceof Decoded.Known) {
                     replaced.add(ByteBuffer.wrap(key));
                 }
             }
         }
-        return List.copyOf(kept);
+        return apply(kept);
     }
 
-    /** Returns what could be read, in order; the view contains it. */
-    List<StateRecord> take(Iterable<ConsumerRecord<byte[], byte[]>> records) {
+    private List<StateRecord> apply(Collection<Taken> records) {
         List<StateRecord> known = new ArrayList<>();
-        for (ConsumerRecord<byte[], byte[]> record :
-                skipsReplacedHeartbeats ? withoutReplacedHeartbeats(records) : records) {
+        for (Taken taken : records) {
             read.incrementAndGet();
-            Decoded decoded = decode(record);
+            ConsumerRecord<byte[], byte[]> record = taken.record();
+            Decoded decoded = taken.decoded();
             if (decoded instanceof Decoded.Known it) {
                 skipped.used(record);
                 view.apply(it.record());
@@ -97,8 +100,13 @@ final class RecordIntake {
         return known;
     }
 
-    private static boolean isHeartbeat(byte[] key) {
-        return key.length > HEARTBEAT.length && Arrays.equals(key, 0, HEARTBEAT.length, HEARTBEAT, 0, HEARTBEAT.length);
+    private static boolean hasOneWriter(byte[] key) {
+        for (byte[] start : ONE_WRITER) {
+            if (key.length > start.length && Arrays.equals(key, 0, start.length, start, 0, start.length)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Decoded decode(ConsumerRecord<byte[], byte[]> record) {

@@ -38,6 +38,7 @@ final class ViewThread {
     private final TopicMonitor monitor;
     private final HealthRules judge;
     private final RecordIntake intake;
+    private final boolean newestOnly;
     private final Optional<HangingTransactions> transactions;
     private final Inbox inbox = new Inbox();
     private final ReadBarriers barriers = new ReadBarriers();
@@ -57,11 +58,13 @@ final class ViewThread {
             TopicMonitor monitor,
             HealthRules judge,
             RecordIntake intake,
+            boolean newestOnly,
             Optional<HangingTransactions> transactions) {
         this.reader = reader;
         this.monitor = monitor;
         this.judge = judge;
         this.intake = intake;
+        this.newestOnly = newestOnly;
         this.transactions = transactions;
         this.nextCheckMs = nowMs() + CHECK_EVERY_MS;
         this.nextAbortMs = nowMs();
@@ -126,7 +129,7 @@ final class ViewThread {
             return;
         }
         LogReader.Turn turn = reader.turn(POLL);
-        List<StateRecord> records = intake.take(turn.records());
+        List<StateRecord> records = newestOnly ? intake.takeNewest(turn.records()) : intake.take(turn.records());
         reader.advance();
         if (!records.isEmpty()) {
             StateView view = intake.view();

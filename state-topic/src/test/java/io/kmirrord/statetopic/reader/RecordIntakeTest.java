@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
@@ -79,13 +80,30 @@ final class RecordIntakeTest {
     }
 
     @Test
-    void onlyHeartbeatsThatALaterOneReplacesAreLeftOut() {
+    void aCommandLeavesOutTheHeartbeatsThatALaterOneReplaces() {
         ConsumerRecord<byte[], byte[]> west = of(WEST, StatePartitions.of("west"));
         ConsumerRecord<byte[], byte[]> other = heartbeat(2, 1);
         ConsumerRecord<byte[], byte[]> newest = heartbeat(1, 3);
-        assertThat(intake.withoutReplacedHeartbeats(
-                        List.of(heartbeat(1, 1), west, other, heartbeat(1, 2), west, newest)))
-                .containsExactly(west, other, west, newest);
+
+        assertThat(intake.takeNewest(List.of(heartbeat(1, 1), west, other, heartbeat(1, 2), west, newest)))
+                .isEqualTo(new RecordIntake().take(List.of(west, other, west, newest)))
+                .hasSize(4);
+    }
+
+    @Test
+    void aTombstoneReplacesOnlyThePartitionStatesOfItsKey() {
+        RecordKey.MirrorPartitionState old = new RecordKey.MirrorPartitionState("west", new UUID(1, 2), 0, 1, 5);
+        RecordKey.MirrorPartitionState next = new RecordKey.MirrorPartitionState("west", new UUID(1, 2), 0, 1, 6);
+        int place = StatePartitions.of(old);
+        StateRecord tombstone = new StateRecord(old, null);
+
+        assertThat(intake.takeNewest(List.of(
+                        record(place, codec.encode(old), bytes("{}")),
+                        record(place, codec.encode(next), bytes("{}")),
+                        of(tombstone, place))))
+                .containsExactly(tombstone);
+        assertThat(intake.read()).isEqualTo(2);
+        assertThat(intake.skipped().texts()).singleElement().asString().contains("\"leaderEpoch\":6");
     }
 
     @Test
@@ -93,7 +111,9 @@ final class RecordIntakeTest {
         ConsumerRecord<byte[], byte[]> valid = heartbeat(1, 1);
         List<ConsumerRecord<byte[], byte[]>> records =
                 List.of(valid, record(1, valid.key(), bytes("{}")), record(2, valid.key(), valid.value()));
-        assertThat(intake.withoutReplacedHeartbeats(records)).isEqualTo(records);
+
+        assertThat(intake.takeNewest(records)).hasSize(1);
+        assertThat(intake.skipped().count()).isEqualTo(2);
     }
 
     @Test

@@ -121,7 +121,10 @@ record RecordRules(long writtenMs) {
     /** A component of a record. */
     private record Part(String name, boolean nullable, Method accessor) {
         static Part of(RecordComponent component) {
-            return new Part(component.getName(), mayBeNull(component), component.getAccessor());
+            Method accessor = component.getAccessor();
+            // Skips the access check, which inspects the stack in every call.
+            accessor.setAccessible(true);
+            return new Part(component.getName(), mayBeNull(component), accessor);
         }
 
         @Nullable

@@ -140,7 +140,8 @@ public final class StateView {
                 .toList();
     }
 
-    private Optional<DesiredTopic> desiredTopic(String mirror, String topic) {
+    /** Returns one entry of {@link #topics}, without going through the others. */
+    public Optional<DesiredTopic> desiredTopic(String mirror, String topic) {
         return newestDesired(mirror, topic)
                 .map(entry -> new DesiredTopic(
                         mirror,
