@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     private final EngineParts parts;
     private final List<EngineShard> shards = new ArrayList<>();
     private final CompactedTopics compacted = new CompactedTopics();
+    private final ExecutorService salvaging = Salvage.threads();
     private final LeadershipLookup lookup;
     private final MirrorSources sources;
     private final Map<TopicIdPartition, LocalLeadership> led = new HashMap<>();
@@ -66,7 +68,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 new SourceEffects(local, sources::of),
                 new ControllerEffects(parts.controller(), local, new FencesInForce(parts.bridge())),
                 new StateEffects(parts.topic(), parts.writer()),
-                new Salvage(parts.salvages(), parts.salvaged(), local, parts.io()),
+                new Salvage(parts.salvages(), parts.salvaged(), local, salvaging),
                 parts.settling());
         queues.forEach(queue -> shards.add(new EngineShard(queue, parts, effects, compacted)));
         lookup = new LeadershipLookup(parts, compacted);
@@ -367,5 +369,6 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     public void close() {
         parts.node().post(sources::close);
         shards.forEach(EngineShard::close);
+        salvaging.shutdownNow();
     }
 }

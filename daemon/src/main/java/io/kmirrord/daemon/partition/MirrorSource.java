@@ -10,10 +10,8 @@ import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.daemon.source.SourceViews;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.protocol.BatchHeader;
-import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
-import io.kmirrord.protocol.FetchSession;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.protocol.TopicSelection;
@@ -36,18 +34,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the current state of one mirror's source. Thread-safe. */
 final class MirrorSource {
-    private static final FetchOptions ONE_BATCH = new FetchOptions(0, 0, 1 << 20);
-
     private final WireClient client;
     private final SourceAdmin admin;
     private final SourcePositions positions;
     private final SourcePolicy policy;
+    private final SingleFetches fetches;
+    private final SharedRequests<String, SourceView> views = new SharedRequests<>();
 
     MirrorSource(WireClient client, SourceAdmin admin, SourcePositions positions, SourcePolicy policy) {
         this.client = client;
         this.policy = policy;
         this.admin = admin;
         this.positions = positions;
+        this.fetches = new SingleFetches(broker -> client.openSession(broker, SingleFetches.OPTIONS));
     }
 
     WireClient client() {
@@ -79,22 +78,25 @@ final class MirrorSource {
         if (blocked != null) {
             return CompletableFuture.failedFuture(new EffectFailure(blocked.code(), blocked.detail()));
         }
-        return client.metadata(TopicSelection.names(partition.topic())).thenApply(answer -> {
-            SourceView view = SourceViews.once(answer);
-            SourceTopic topic = view.topics().get(partition.topic());
-            if (topic == null) {
-                throw new CompletionException(
-                        missing(partition, view.unavailable().get(partition.topic())));
-            }
-            if (!topic.id().equals(partition.id().topicId())) {
-                throw new CompletionException(new EffectFailure(
-                        FailureCode.SOURCE_TOPIC_RECREATED,
-                        "topic '" + partition.topic() + "' has id " + TopicIds.toText(topic.id())
-                                + " on the source; expected: "
-                                + TopicIds.toText(partition.id().topicId())));
-            }
-            return topic;
-        });
+        return views.send(
+                        partition.topic(),
+                        () -> client.metadata(TopicSelection.names(partition.topic()))
+                                .thenApply(SourceViews::once))
+                .thenApply(view -> {
+                    SourceTopic topic = view.topics().get(partition.topic());
+                    if (topic == null) {
+                        throw new CompletionException(
+                                missing(partition, view.unavailable().get(partition.topic())));
+                    }
+                    if (!topic.id().equals(partition.id().topicId())) {
+                        throw new CompletionException(new EffectFailure(
+                                FailureCode.SOURCE_TOPIC_RECREATED,
+                                "topic '" + partition.topic() + "' has id " + TopicIds.toText(topic.id())
+                                        + " on the source; expected: "
+                                        + TopicIds.toText(partition.id().topicId())));
+                    }
+                    return topic;
+                });
     }
 
     /** Returns why this host may not mirror a topic from it, null if it may. */
@@ -126,11 +128,8 @@ final class MirrorSource {
                 offset,
                 atSource.epoch(),
                 -1,
-                ONE_BATCH.maxBytes());
-        FetchSession session = client.openSession(atSource.leaderId(), ONE_BATCH);
-        return session.fetchUnthrottled(List.of(position), List.of())
-                .thenApply(result -> first(result, offset))
-                .whenComplete((batch, problem) -> session.close());
+                SingleFetches.OPTIONS.maxBytes());
+        return fetches.fetch(atSource.leaderId(), position).thenApply(result -> first(result, offset));
     }
 
     private static Optional<BatchHeader> first(FetchResult result, long offset) {

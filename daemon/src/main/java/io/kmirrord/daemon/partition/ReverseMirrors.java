@@ -42,7 +42,7 @@ final class ReverseMirrors {
         List<Stop> stopped = new ArrayList<>();
         for (String mirror : view.mirrors()) {
             Optional<RecordValue.Mirror> definition = view.mirror(mirror);
-            StateView.DesiredTopic desired = view.topics(mirror).get(topic);
+            StateView.DesiredTopic desired = view.desiredTopic(mirror, topic).orElse(null);
             if (desired == null
                     || definition.isEmpty()
                     || !ownClusterId.equals(definition.get().sourceClusterId())) {

@@ -11,21 +11,30 @@ import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.export.SalvageManifest;
+import io.kmirrord.statetopic.kafka.Threads;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Saves what a cut removes, as it lies in the log, before the cut: whole or not at all (hazards.md#incomplete-salvage).
- * Thread-safe; files are written on the executor.
+ * Thread-safe; reads and writes block a thread of the executor.
  */
 final class Salvage {
-    private static final int READ_BYTES = 4 << 20;
+    private static final int READ_BYTES = 2 << 20;
+
+    /** Bounds the heap and the open files of a failback that truncates thousands of partitions. */
+    private static final int AT_ONCE = 16;
 
     private final SalvageStore store;
     private final Consumer<SalvageManifest> saved;
@@ -40,20 +49,28 @@ final class Salvage {
         this.io = io;
     }
 
-    /** Reads what a cut removes. */
-    CompletableFuture<CutContent> measure(MirrorPartition partition, long from) {
-        return measure(partition, from, new CutContent());
+    /** Returns the executor for a daemon's salvages; it has no threads while idle. */
+    static ExecutorService threads() {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                AT_ONCE,
+                AT_ONCE,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> Threads.daemon("kmirrord-salvage", task));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
-    private CompletableFuture<CutContent> measure(MirrorPartition partition, long from, CutContent content) {
-        return local.read(partition, from, READ_BYTES).thenCompose(records -> {
-            List<BatchHeader> headers = headers(records);
-            content.add(headers);
-            long next = nextOffset(partition, records, headers, from);
-            return next >= records.logEndOffset()
-                    ? CompletableFuture.completedFuture(content)
-                    : measure(partition, next, content);
-        });
+    /** Reads what a cut removes. */
+    CompletableFuture<CutContent> measure(MirrorPartition partition, long from) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    CutContent content = new CutContent();
+                    read(partition, from, (records, headers) -> content.add(headers));
+                    return content;
+                },
+                io);
     }
 
     /**
@@ -72,10 +89,17 @@ final class Salvage {
         SalvageSubject subject = new SalvageSubject(
                 partition.id(), partition.topic(), effect.id(), effect.reason(), sourceClusterId, effect.fromOffset());
         CutContent content = new CutContent();
-        return CompletableFuture.supplyAsync(() -> open(subject, effect.bytes()), io)
-                .thenCompose(draft -> copy(partition, draft, content, effect.fromOffset())
-                        .thenApplyAsync(end -> seal(draft, end), io)
-                        .whenCompleteAsync((saved, problem) -> draft.close(), io));
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try (SalvageDraft draft = open(subject, effect.bytes())) {
+                        long end = read(
+                                partition,
+                                effect.fromOffset(),
+                                (records, headers) -> append(draft, content, records, headers));
+                        return seal(draft, end);
+                    }
+                },
+                io);
     }
 
     private SalvageDraft open(SalvageSubject subject, long bytes) {
@@ -92,16 +116,18 @@ final class Salvage {
                 new EffectFailure(FailureCode.SALVAGE_FAILED, "salvage in " + store.dir() + ": " + what));
     }
 
-    /** Completes with the offset after the last batch. */
-    private CompletableFuture<Long> copy(MirrorPartition partition, SalvageDraft draft, CutContent content, long from) {
-        return local.read(partition, from, READ_BYTES).thenCompose(records -> {
+    /** Passes on the log from an offset, part by part. Returns its end offset. */
+    private long read(MirrorPartition partition, long from, BiConsumer<Response.Records, List<BatchHeader>> parts) {
+        long next = from;
+        while (true) {
+            Response.Records records = local.read(partition, next, READ_BYTES).join();
             List<BatchHeader> headers = headers(records);
-            long next = nextOffset(partition, records, headers, from);
-            return CompletableFuture.runAsync(() -> append(draft, content, records, headers), io)
-                    .thenCompose(nothing -> next >= records.logEndOffset()
-                            ? CompletableFuture.completedFuture(records.logEndOffset())
-                            : copy(partition, draft, content, next));
-        });
+            next = nextOffset(partition, records, headers, next);
+            parts.accept(records, headers);
+            if (next >= records.logEndOffset()) {
+                return records.logEndOffset();
+            }
+        }
     }
 
     private static List<BatchHeader> headers(Response.Records records) {

@@ -35,6 +35,7 @@ final class SourcePositions implements AutoCloseable {
 
     private final StateTopicConfig config;
     private final String ownClusterId;
+    private final SharedRequests<WireClient, ClusterMetadata> metadata = new SharedRequests<>();
     private @Nullable CompletableFuture<StateTopic> open;
     private long uses;
     private boolean closed;
@@ -71,7 +72,8 @@ final class SourcePositions implements AutoCloseable {
 
     private <T> CompletableFuture<T> ask(
             WireClient client, Supplier<T> absent, Function<StateView, T> question, Function<String, T> unreadable) {
-        CompletableFuture<ClusterMetadata> greeted = client.metadata(TopicSelection.names(config.stateTopic()));
+        CompletableFuture<ClusterMetadata> greeted =
+                metadata.send(client, () -> client.metadata(TopicSelection.names(config.stateTopic())));
         CompletableFuture<?> unused = greeted.exceptionally(refused -> {
             // The reader would go on to connect, and to log in, by itself.
             disconnect();
@@ -129,7 +131,7 @@ final class SourcePositions implements AutoCloseable {
         if (present != null) {
             drop(present);
         }
-        CompletableFuture<StateTopic> opening = StateClients.open(config, false);
+        CompletableFuture<StateTopic> opening = StateClients.openCurrent(config);
         open = opening;
         dropUnused(opening);
         return opening;

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -51,8 +50,7 @@ final class Upstream {
     static Map<String, List<Hop>> of(StateView view, String asking, Map<String, UUID> topics) {
         Map<UUID, Set<String>> prepared = prepared(view);
         Map<String, List<Hop>> found = new HashMap<>();
-        Map<String, Map<String, DesiredTopic>> desiredStates = desiredStates(view);
-        topics.forEach((topic, id) -> chains(view, desiredStates, topic, id).stream()
+        topics.forEach((topic, id) -> chains(view, topic, id).stream()
                 .filter(chain -> prepared.getOrDefault(id, Set.of())
                         .contains(chain.get(0).mirror()))
                 // One, unless two commands raced.
@@ -83,24 +81,12 @@ final class Upstream {
         return PREPARED.contains(state);
     }
 
-    /** Desired states by mirror and topic: read once, since each reading goes through all of them. */
-    private static Map<String, Map<String, DesiredTopic>> desiredStates(StateView view) {
-        Map<String, Map<String, DesiredTopic>> desiredStates = new TreeMap<>();
-        view.mirrors().forEach(mirror -> desiredStates.put(mirror, view.topics(mirror)));
-        return desiredStates;
-    }
-
     /** A chain for each mirror of the cluster that should mirror or pause a topic. */
     static List<List<Hop>> chains(StateView view, String topic, UUID id) {
-        return chains(view, desiredStates(view), topic, id);
-    }
-
-    private static List<List<Hop>> chains(
-            StateView view, Map<String, Map<String, DesiredTopic>> desiredStates, String topic, UUID id) {
         List<List<Hop>> chains = new ArrayList<>();
-        desiredStates.forEach((mirror, ofMirror) -> {
+        view.mirrors().forEach(mirror -> {
             Optional<String> source = view.mirror(mirror).map(RecordValue.Mirror::sourceClusterId);
-            DesiredTopic desired = ofMirror.get(topic);
+            DesiredTopic desired = view.desiredTopic(mirror, topic).orElse(null);
             if (source.isPresent()
                     && desired != null
                     && desired.state() != Desired.STOPPED

@@ -2,7 +2,7 @@
 /**
  * Stores the records that cuts remove in files on this host, and lists these files in the state topic.
  *
- * <p>Threads: file access blocks on kmirrord-file. The inventory runs on kmirrord-node.
+ * <p>Threads: salvages are written on kmirrord-salvage; other file access blocks on kmirrord-file. The inventory runs on kmirrord-node.
  */
 @NullMarked
 package io.kmirrord.daemon.salvage;

@@ -22,10 +22,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +107,31 @@ final class SalvageTest {
         assertThat(manifest.value().endOffset()).isEqualTo(74);
         assertThat(manifest.value().reason()).isEqualTo(SalvageReason.ULE_RECOVERY);
         assertThat(reported).hasValue(1);
+    }
+
+    @Test
+    void manySalvagesTakeTurns() throws Exception {
+        Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        bridge.rule(request -> {
+            threads.add(Thread.currentThread());
+            return new Response.Records(74, 74, ByteBuffer.wrap(LOG.get(2).bytes()));
+        });
+        ExecutorService pool = Salvage.threads();
+        Salvage pooled = new Salvage(store, manifest -> reported.incrementAndGet(), new BridgeEffects(bridge), pool);
+        Effect.Salvage effect = new Effect.Salvage(new EffectId(17, 12, 7), 70, BYTES, SalvageReason.ULE_RECOVERY);
+        try {
+            CompletableFuture.allOf(IntStream.range(0, 60)
+                            .mapToObj(index ->
+                                    new MirrorPartition(new PartitionId("west", new UUID(1, 2), index), "orders"))
+                            .map(partition -> pooled.save(partition, effect, "cluster-a"))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .get(30, TimeUnit.SECONDS);
+        } finally {
+            pool.shutdownNow();
+        }
+
+        assertThat(store.list()).hasSize(60);
+        assertThat(threads).hasSizeBetween(2, 16);
     }
 
     @Test

@@ -3,7 +3,8 @@ package io.kmirrord.daemon.sync.groups;
 
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.statemachine.settings.GroupSettings;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.Threads;
@@ -170,7 +171,9 @@ public final class StopSettling {
                 await(fence.apply(mirror));
                 fenced = true;
             }
-            Optional<GroupScope> scope = facts().map(facts -> scope(facts.settings()));
+            // The definition is in the same partition as the request to stop, so the view has it already.
+            Optional<GroupScope> scope =
+                    await(topic.read(view -> view.mirror(mirror))).map(StopSettling::scope);
             if (scope.isEmpty()) {
                 return;
             }
@@ -193,16 +196,16 @@ public final class StopSettling {
             }
         }
 
-        private Optional<GroupFacts> facts() {
-            return await(topic.readToEnd(view -> GroupFacts.read(view, mirror, type)));
-        }
-
         private Found check(GroupScope scope, GroupList local) {
-            Optional<GroupFacts> facts = facts();
+            var wanted = StopRound.wanted(scope, local);
+            // The facts cover all partitions of the mirror, and a large stop has hundreds of passes.
+            Optional<GroupFacts> facts = wanted.isEmpty()
+                    ? Optional.of(GroupFacts.NONE)
+                    : await(topic.readToEnd(view -> GroupFacts.read(view, mirror, type)));
             if (facts.isEmpty()) {
                 return new Found(Map.of(), List.of());
             }
-            GroupOffsets present = await(groups.offsets(StopRound.wanted(scope, local)));
+            GroupOffsets present = await(groups.offsets(wanted));
             LogRanges logs = await(groups.logs(touched(present)));
             return new Found(
                     StopRound.commits(facts.get(), present, logs.ranges()), StopRound.unseen(local, present, logs));
@@ -224,9 +227,11 @@ public final class StopSettling {
         }
     }
 
-    private static GroupScope scope(@Nullable GroupSettings settings) {
+    private static GroupScope scope(RecordValue.Mirror definition) {
         try {
-            return settings == null ? GroupScope.ALL : new GroupScope(settings);
+            return MirrorSettings.usable(definition.config())
+                    .map(settings -> new GroupScope(settings.groups()))
+                    .orElse(GroupScope.ALL);
         } catch (IllegalArgumentException e) {
             // Patterns that nobody can read cannot have been synced by; a stop goes on all the same.
             return GroupScope.ALL;
