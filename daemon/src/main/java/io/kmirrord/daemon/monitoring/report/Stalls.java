@@ -5,8 +5,8 @@ import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.Plural;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +23,7 @@ final class Stalls {
 
     private final Map<PartitionId, Seen> seen = new HashMap<>();
 
-    private final List<String> unreported = new ArrayList<>();
+    private final Map<PartitionId, String> unreported = new LinkedHashMap<>();
     private long reportedMs = Long.MIN_VALUE;
 
     /**
@@ -59,7 +59,7 @@ final class Stalls {
                 still.put(id, why);
                 // The watcher of a source logs once that it is away, not for each partition.
                 if (!before.reported() && status.sourceAwaySinceMs() < 0) {
-                    unreported.add(status.partition() + " " + why);
+                    unreported.put(id, status.partition() + " " + why);
                     seen.put(id, new Seen(mark, before.sinceMs(), true));
                 }
             }
@@ -67,6 +67,8 @@ final class Stalls {
         if (!seen.isEmpty()) {
             seen.keySet().retainAll(ActorStatus.ids(all));
         }
+        // A report can be a minute late, and must not name a standstill that is over.
+        unreported.keySet().retainAll(still.keySet());
         return still;
     }
 
@@ -82,7 +84,7 @@ final class Stalls {
         }
         int more = unreported.size() - NAMED;
         String text = "no progress for " + STILL_MS / 1000 + " s: "
-                + String.join("; ", unreported.subList(0, Math.min(NAMED, unreported.size())))
+                + String.join("; ", unreported.values().stream().limit(NAMED).toList())
                 + (more > 0 ? "; and " + Plural.of(more, "more partition") : "");
         unreported.clear();
         reportedMs = nowMs;

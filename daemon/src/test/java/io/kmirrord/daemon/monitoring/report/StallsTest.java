@@ -70,4 +70,17 @@ final class StallsTest {
         assertThat(stalls.report(30_000)).isNull();
         assertThat(stalls.report(80_000)).contains("orders-1", "orders-2").doesNotContain("orders-0");
     }
+
+    @Test
+    void aStandstillThatEndsBeforeItsReportIsNotReported() {
+        stalls.check(preparing(0, 1), 0);
+        stalls.check(preparing(0, 3), 10_000);
+        stalls.check(preparing(0, 3), 20_000);
+        assertThat(stalls.report(20_000)).isNotNull();
+        stalls.check(preparing(0, 3), 30_000);
+
+        stalls.check(preparing(0, 2), 80_000);
+
+        assertThat(stalls.report(80_000)).contains("orders-1").doesNotContain("orders-2");
+    }
 }
