@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,9 @@ final class MirrorSource {
         this.policy = policy;
         this.admin = admin;
         this.positions = positions;
-        this.fetches = new SingleFetches(broker -> client.openSession(broker, SingleFetches.OPTIONS));
+        this.fetches = new SingleFetches(
+                broker -> client.openSession(broker, SingleFetches.OPTIONS),
+                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
     }
 
     WireClient client() {

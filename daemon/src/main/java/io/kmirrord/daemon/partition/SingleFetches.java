@@ -6,17 +6,19 @@ import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchSession;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
- * Fetches from single positions of a source, without waiting for records. Fetches that overlap share a limited number of sessions, so
+ * Fetches from single positions of a source, without waiting for records. Fetches share a limited number of sessions, so
  * that thousands of partitions do not open a connection each. A failed fetch also fails those that wait for its broker. Thread-safe.
  */
 final class SingleFetches {
@@ -26,19 +28,28 @@ final class SingleFetches {
     static final int MOST_SESSIONS = 48;
 
     private final IntFunction<FetchSession> open;
+    private final Executor later;
 
     /** Guarded by this, as are its values. */
     private final Map<Integer, Broker> brokers = new HashMap<>();
 
     private record Wanted(FetchPosition position, CompletableFuture<FetchResult> result) {}
 
+    /** A session, and the partition that it still holds. */
+    private record Used(FetchSession session, List<TopicIdPartition> previous) {}
+
     private static final class Broker {
+        private final Deque<Used> idle = new ArrayDeque<>();
         private final Queue<Wanted> waiting = new ArrayDeque<>();
         private int sessions;
     }
 
-    /** @param open opens a session with {@link #OPTIONS} to a broker */
-    SingleFetches(IntFunction<FetchSession> open) {
+    /**
+     * @param open opens a session with {@link #OPTIONS} to a broker
+     * @param later runs a task after the time for which an idle session is kept
+     */
+    SingleFetches(IntFunction<FetchSession> open, Executor later) {
+        this.later = later;
         this.open = open;
     }
 
@@ -46,22 +57,26 @@ final class SingleFetches {
     CompletableFuture<FetchResult> fetch(int brokerId, FetchPosition position) {
         Wanted wanted = new Wanted(position, new CompletableFuture<>());
         Broker broker;
-        FetchSession session;
+        Used used;
         synchronized (this) {
             broker = brokers.computeIfAbsent(brokerId, id -> new Broker());
-            if (broker.sessions == MOST_SESSIONS) {
+            if (!broker.idle.isEmpty()) {
+                used = broker.idle.pop();
+            } else if (broker.sessions < MOST_SESSIONS) {
+                used = new Used(open.apply(brokerId), List.of());
+                broker.sessions++;
+            } else {
                 broker.waiting.add(wanted);
                 return wanted.result();
             }
-            session = open.apply(brokerId);
-            broker.sessions++;
         }
-        serve(broker, session, wanted, List.of());
+        serve(broker, used, wanted);
         return wanted.result();
     }
 
-    private void serve(Broker broker, FetchSession session, Wanted wanted, List<TopicIdPartition> previous) {
-        CompletableFuture<FetchResult> unused = session.fetchUnthrottled(List.of(wanted.position()), previous)
+    private void serve(Broker broker, Used used, Wanted wanted) {
+        FetchSession session = used.session();
+        CompletableFuture<FetchResult> unused = session.fetchUnthrottled(List.of(wanted.position()), used.previous())
                 .whenComplete((result, problem) -> {
                     if (problem != null) {
                         session.close();
@@ -71,22 +86,26 @@ final class SingleFetches {
                         return;
                     }
                     wanted.result().complete(result);
-                    next(broker)
+                    Used free = new Used(session, List.of(wanted.position().partition()));
+                    next(broker, free)
                             .ifPresentOrElse(
-                                    next -> serve(
-                                            broker,
-                                            session,
-                                            next,
-                                            List.of(wanted.position().partition())),
-                                    session::close);
+                                    next -> serve(broker, free, next),
+                                    () -> later.execute(() -> closeIfIdle(broker, free)));
                 });
     }
 
-    private synchronized Optional<Wanted> next(Broker broker) {
+    private synchronized Optional<Wanted> next(Broker broker, Used free) {
         if (broker.waiting.isEmpty()) {
-            broker.sessions--;
+            broker.idle.push(free);
         }
         return Optional.ofNullable(broker.waiting.poll());
+    }
+
+    private synchronized void closeIfIdle(Broker broker, Used used) {
+        if (broker.idle.remove(used)) {
+            broker.sessions--;
+            used.session().close();
+        }
     }
 
     private synchronized List<Wanted> abandon(Broker broker) {

@@ -26,12 +26,15 @@ final class SingleFetchesTest {
     private static final int PARTITIONS = 1_000;
 
     private final List<Session> sessions = new ArrayList<>();
+    private final List<Runnable> later = new ArrayList<>();
     private final Queue<Session> inFlight = new ArrayDeque<>();
-    private final SingleFetches fetches = new SingleFetches(broker -> {
-        Session session = new Session();
-        sessions.add(session);
-        return session;
-    });
+    private final SingleFetches fetches = new SingleFetches(
+            broker -> {
+                Session session = new Session();
+                sessions.add(session);
+                return session;
+            },
+            later::add);
 
     private final class Session implements FetchSession {
         private final Set<TopicIdPartition> partitions = new HashSet<>();
@@ -103,6 +106,7 @@ final class SingleFetchesTest {
         for (int index = 0; index < PARTITIONS; index++) {
             assertThat(results.get(index)).isCompletedWithValue(new Response(Set.of(partition(index))));
         }
+        later.forEach(Runnable::run);
         assertThat(sessions).hasSize(SingleFetches.MOST_SESSIONS).allMatch(session -> session.closed);
     }
 
@@ -119,5 +123,20 @@ final class SingleFetchesTest {
         assertThat(elsewhere).isNotDone();
         assertThat(fetch(1, 0)).isNotDone();
         assertThat(sessions).hasSize(SingleFetches.MOST_SESSIONS + 2);
+    }
+
+    @Test
+    void anIdleSessionIsReusedAndNotClosedUnderItsNextFetch() {
+        CompletableFuture<FetchResult> first = fetch(1, 0);
+        Session session = inFlight.remove();
+        session.response.complete(new Response(Set.of()));
+        assertThat(first).isCompleted();
+
+        assertThat(fetch(1, 1)).isNotDone();
+        later.forEach(Runnable::run);
+
+        assertThat(sessions).containsExactly(session);
+        assertThat(session.partitions).containsExactly(partition(1));
+        assertThat(session.closed).isFalse();
     }
 }
