@@ -54,6 +54,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -65,6 +67,13 @@ final class Coordination implements AutoCloseable {
     private static final Duration ADMIN_CLOSE = Duration.ofSeconds(1);
     /** The time that a stop waits for group coordinators that are down. */
     private static final Duration SETTLING_PATIENCE = Duration.ofSeconds(10);
+
+    /**
+     * The partitions of a command reach each step within milliseconds. If the first went ahead alone, it would stay ahead, and double
+     * the controller writes and state transactions of every later step.
+     */
+    private static final Executor GATHERING =
+            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final StateTopic topic;
     private final StateWriter heartbeats;
@@ -91,7 +100,7 @@ final class Coordination implements AutoCloseable {
             SourceClients sourceClients,
             NettyResources network) {
         this.topic = topic;
-        controller = new ControllerCalls(bridge, config.runtime().backoff());
+        controller = new ControllerCalls(bridge, config.runtime().backoff(), GATHERING);
         StateTopicConfig impatient = config.destination().state().withTimeout(HEARTBEAT_TIMEOUT);
         heartbeats = StateClients.plainWriter(impatient, topic);
         probes = StateClients.plainWriter(impatient, topic);
@@ -154,14 +163,16 @@ final class Coordination implements AutoCloseable {
                 groups,
                 mirror -> fence(admin, stateTopic, mirror),
                 commits,
-                SETTLING_PATIENCE);
+                SETTLING_PATIENCE,
+                GATHERING);
         StopSettling shareSettling = new StopSettling(
                 GroupType.SHARE,
                 topic,
                 shares,
                 mirror -> CompletableFuture.completedFuture(null),
                 mirror -> new ShareCommits(admin),
-                SETTLING_PATIENCE);
+                SETTLING_PATIENCE,
+                GATHERING);
         return (mirror, partition) -> CompletableFuture.allOf(
                 groupSettling.settle(mirror, partition), shareSettling.settle(mirror, partition));
     }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 
 /**
  * Has the active controller create topics, move fences, raise leader epochs and reserve producer ids. Each call may be repeated,
@@ -30,8 +31,8 @@ public final class ControllerCalls {
     public static final int ALL_PARTITIONS = -1;
 
     private final RepeatedCalls calls;
-    private final MergedCalls<FenceKey, Response.FenceAdvanced> fences = new MergedCalls<>(this::advance);
-    private final MergedCalls<EpochKey, Response.Written> epochs = new MergedCalls<>(this::raise);
+    private final MergedCalls<FenceKey, Response.FenceAdvanced> fences;
+    private final MergedCalls<EpochKey, Response.Written> epochs;
 
     private record FenceKey(UUID topicId, MirrorRef ref, Phase phase, boolean decideStop) {}
 
@@ -39,7 +40,14 @@ public final class ControllerCalls {
 
     /** Makes calls by way of the local bridge. */
     public ControllerCalls(BridgeClient bridge, Backoff backoff) {
+        this(bridge, backoff, Runnable::run);
+    }
+
+    /** @param gathering delays a call for partitions of a topic, so that others can join it */
+    public ControllerCalls(BridgeClient bridge, Backoff backoff, Executor gathering) {
         this.calls = new RepeatedCalls(bridge, backoff);
+        this.fences = new MergedCalls<>(this::advance, gathering);
+        this.epochs = new MergedCalls<>(this::raise, gathering);
     }
 
     /** Moves a partition, or {@link #ALL_PARTITIONS}, to at least a phase, as {@link Request.AdvanceFence} says. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class MergedCalls<K, R> {
             ErrorCode.UNKNOWN_PARTITION, ErrorCode.NOT_FENCED, ErrorCode.FENCE_MISMATCH, ErrorCode.INVALID_REQUEST);
 
     private final BiFunction<K, Map<Integer, Integer>, CompletableFuture<R>> calls;
+    private final Executor first;
     /** Calls that wait behind one that is under way; no entry where none is. Guarded by this. */
     private final Map<K, List<Part<R>>> waiting = new HashMap<>();
 
@@ -44,8 +46,12 @@ final class MergedCalls<K, R> {
         }
     }
 
-    /** @param calls makes a call with the highest value requested, by partition */
-    MergedCalls(BiFunction<K, Map<Integer, Integer>, CompletableFuture<R>> calls) {
+    /**
+     * @param calls makes a call with the highest value requested, by partition
+     * @param first starts the first call of a key; those that come until then go with it
+     */
+    MergedCalls(BiFunction<K, Map<Integer, Integer>, CompletableFuture<R>> calls, Executor first) {
+        this.first = first;
         this.calls = calls;
     }
 
@@ -58,9 +64,9 @@ final class MergedCalls<K, R> {
                 behind.add(part);
                 return part.outcome();
             }
-            waiting.put(key, new ArrayList<>());
+            waiting.put(key, new ArrayList<>(List.of(part)));
         }
-        send(key, List.of(part));
+        first.execute(() -> next(key));
         return part.outcome();
     }
 

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /** Writes states. Thread-safe. */
 final class StateEffects {
     private static final Logger LOG = LoggerFactory.getLogger(StateEffects.class);
-    /** Long enough for the view to have read what was just written. */
-    private static final long TIDY_AFTER_MS = 1_000;
+    /** Long enough for the view to have read what was just written, and for a stop to finish without waiting for the tombstones. */
+    private static final long TIDY_AFTER_MS = 4_000;
 
     private static final long RETRY_MS = 1_000;
 

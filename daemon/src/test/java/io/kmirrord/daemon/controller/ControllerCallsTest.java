@@ -149,4 +149,20 @@ final class ControllerCallsTest {
         bridge.rule(request -> new BridgeException(ErrorCode.NOT_MONOTONIC, 9_000, "below the present"));
         assertThat(calls.reserveProducerIds(5_000)).succeedsWithin(LONG).isEqualTo(9_000L);
     }
+
+    @Test
+    void partitionsThatComeBeforeTheFirstCallJoinIt() {
+        List<Runnable> delayed = new ArrayList<>();
+        ControllerCalls gathered =
+                new ControllerCalls(bridge, new Backoff(Duration.ofMillis(1), Duration.ofMillis(2)), delayed::add);
+        List<CompletableFuture<Response.Written>> raised =
+                List.of(gathered.raiseEpoch(TOPIC, REF, 0, 9), gathered.raiseEpoch(TOPIC, REF, 1, 9));
+
+        delayed.forEach(Runnable::run);
+
+        assertThat(raised).allSatisfy(one -> assertThat(one).isCompleted());
+        assertThat(bridge.requests(Request.EnsureEpoch.class))
+                .extracting(Request.EnsureEpoch::minEpochs)
+                .containsExactly(Map.of(0, 9, 1, 9));
+    }
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -49,6 +50,7 @@ public final class StopSettling {
     private final Function<String, CompletableFuture<Void>> fence;
     private final Function<String, GroupCommits> commits;
     private final Duration patience;
+    private final Executor gathering;
     /** Guarded by this, as are the partitions of the passes in it. */
     private final Map<String, Pass> next = new HashMap<>();
     /** Mirrors with a thread. Guarded by this. */
@@ -64,6 +66,7 @@ public final class StopSettling {
      *     come any more; idempotent, does not block
      * @param commits makes what is closed after use, by mirror
      * @param patience of a stop
+     * @param gathering delays the first pass, so that other partitions can join it
      */
     public StopSettling(
             GroupType type,
@@ -71,13 +74,15 @@ public final class StopSettling {
             ClusterGroups groups,
             Function<String, CompletableFuture<Void>> fence,
             Function<String, GroupCommits> commits,
-            Duration patience) {
+            Duration patience,
+            Executor gathering) {
         this.type = type;
         this.topic = topic;
         this.groups = groups;
         this.fence = fence;
         this.commits = commits;
         this.patience = patience;
+        this.gathering = gathering;
     }
 
     /** Settles a partition whose state STOPPING is recorded. Idempotent; never fails, and does not block. */
@@ -85,14 +90,13 @@ public final class StopSettling {
         Pass pass = next.computeIfAbsent(mirror, name -> new Pass(new HashSet<>(), new CompletableFuture<>()));
         pass.partitions.add(partition);
         if (running.add(mirror)) {
-            next.remove(mirror);
-            Threads.start("kmirrord-settling", () -> run(mirror, pass));
+            gathering.execute(() -> Threads.start("kmirrord-settling", () -> run(mirror)));
         }
         return pass.done;
     }
 
-    private void run(String mirror, Pass first) {
-        for (Optional<Pass> pass = Optional.of(first); pass.isPresent(); pass = next(mirror)) {
+    private void run(String mirror) {
+        for (Optional<Pass> pass = next(mirror); pass.isPresent(); pass = next(mirror)) {
             try (Settling settling = new Settling(mirror, Set.copyOf(pass.get().partitions))) {
                 settling.run();
             }

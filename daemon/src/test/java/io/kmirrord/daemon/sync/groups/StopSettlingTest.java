@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +46,10 @@ final class StopSettlingTest {
     }
 
     private StopSettling settling(Duration patience) {
+        return settling(patience, Runnable::run);
+    }
+
+    private StopSettling settling(Duration patience, Executor gathering) {
         return new StopSettling(
                 GroupType.CONSUMER,
                 site.topic,
@@ -60,7 +65,8 @@ final class StopSettlingTest {
                     holders.add(holder);
                     return holder;
                 },
-                patience);
+                patience,
+                gathering);
     }
 
     private static void done(CompletableFuture<Void> settled) {
@@ -211,5 +217,18 @@ final class StopSettlingTest {
         assertThat(fenced).hasValue(1);
         assertThat(site.here.committed("g", A1)).isEqualTo(at(30, -1));
         assertThat(site.here.committed("owes", A1)).isEqualTo(at(30, -1));
+    }
+
+    @Test
+    void partitionsThatComeBeforeTheFirstPassJoinIt() {
+        List<Runnable> delayed = new ArrayList<>();
+        StopSettling settling = settling(Duration.ofSeconds(10), delayed::add);
+        CompletableFuture<Void> both =
+                CompletableFuture.allOf(settling.settle(MIRROR, A0), settling.settle(MIRROR, A1));
+
+        delayed.forEach(Runnable::run);
+
+        done(both);
+        assertThat(fenced).hasValue(1);
     }
 }
