@@ -33,7 +33,7 @@ final class CatchUp implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofSeconds(225);
+        return Duration.ofMinutes(5);
     }
 
     @Override

@@ -35,7 +35,7 @@ final class CommandLatency implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(6);
+        return Duration.ofMinutes(8);
     }
 
     @Override
@@ -85,18 +85,18 @@ final class CommandLatency implements Benchmark {
         fill(source, FIRST);
         start(mirrorctl, source, FIRST);
         mirrorctl.seconds("sync", FIRST);
-        timeReads(run, mirrorctl, ", new state topic", run.rounds(3));
+        timeReads(run, mirrorctl, ", new state topic", run.rounds(5));
         daemons.byNode().values().forEach(DaemonProcess::stop);
         new StateAging(destination).addRecordsOf(Duration.ofHours(run.scaled(30 * 24)));
         daemons.start();
         mirrorctl.seconds("sync", FIRST);
-        timeReads(run, mirrorctl, "", run.rounds(3));
+        timeReads(run, mirrorctl, "", run.rounds(5));
         timeChanges(run, mirrorctl, source);
     }
 
     private static void timeChanges(Run run, InstalledMirrorctl mirrorctl, KafkaCluster source) {
         List<String> mirrors = new ArrayList<>();
-        for (int round = 0; round <= run.rounds(3) && run.hasTime(); round++) {
+        for (int round = 0; round <= run.rounds(5) && run.hasTime(); round++) {
             String mirror = "second-" + round;
             fill(source, mirror);
             time(run, mirrorctl, START, round, () -> start(mirrorctl, source, mirror));

@@ -71,7 +71,7 @@ final class FailbackTime implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(10);
+        return Duration.ofMinutes(12);
     }
 
     @Override

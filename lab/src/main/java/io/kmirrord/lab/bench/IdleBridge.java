@@ -35,7 +35,7 @@ final class IdleBridge implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofSeconds(160);
+        return Duration.ofMinutes(4);
     }
 
     @Override

@@ -20,7 +20,7 @@ final class Replicas implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofSeconds(220);
+        return Duration.ofMinutes(6);
     }
 
     @Override

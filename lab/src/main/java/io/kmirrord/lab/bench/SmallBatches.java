@@ -27,7 +27,7 @@ final class SmallBatches implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofSeconds(160);
+        return Duration.ofMinutes(5);
     }
 
     @Override
@@ -58,7 +58,7 @@ final class SmallBatches implements Benchmark {
                 Side.of(run, testbed, mirror, mirrored), Side.of(run, testbed, new Follower(testbed), followed));
         for (int round = 0; round <= run.rounds(5) && (round <= 1 || run.hasTime()); round++) {
             if (round == 1) {
-                sides.forEach(side -> side.stream(run.scaled(Duration.ofSeconds(20))));
+                sides.forEach(side -> side.stream(run.scaled(Duration.ofSeconds(45))));
             }
             for (Side side : Run.inTurn(sides, round)) {
                 run.record(partitions + " partitions", side.stream(run.scaled(ROUND)), round, round > 0);

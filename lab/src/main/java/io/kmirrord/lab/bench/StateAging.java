@@ -17,6 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -52,7 +53,7 @@ record StateAging(KafkaCluster cluster) {
         List<ConsumerRecord<byte[], byte[]>> state = read(STATE);
         List<ConsumerRecord<byte[], byte[]>> heartbeats = newest(state, "\"type\":\"Heartbeat\"");
         List<ConsumerRecord<byte[], byte[]>> syncs = newest(state, "\"type\":\"GroupSync\"");
-        Map<String, String> original = configure(HURRIED);
+        Map<String, String> original = configure(STATE, HURRIED);
         List<Integer> brokers = cluster.brokers().stream().map(KafkaNode::id).toList();
         try (Topics topics = new Topics(cluster);
                 KafkaProducer<byte[], byte[]> producer =
@@ -67,16 +68,43 @@ record StateAging(KafkaCluster cluster) {
                 return topics.logBytes(STATE, brokers).max().orElseThrow() < 100_000;
             });
         }
-        configure(original);
+        configure(STATE, original);
         // Daemons write each record in a batch of its own.
         try (KafkaProducer<byte[], byte[]> producer = producer(Map.of("batch.size", 0, "linger.ms", 0))) {
             repeat(producer, heartbeats, UNCOMPACTED.dividedBy(HEARTBEAT));
             repeat(producer, syncs, UNCOMPACTED.dividedBy(SYNC));
         }
+        replaceProgress();
+    }
+
+    /** Commands find the reports of a period by their timestamps, so these are spread over the last hour. */
+    private void replaceProgress() {
+        List<ConsumerRecord<byte[], byte[]>> reports = newest(read(PROGRESS), "");
+        try (Admin admin = cluster.admin()) {
+            Topics.result(admin.deleteRecords(reports.stream()
+                            .map(report -> new TopicPartition(PROGRESS, report.partition()))
+                            .distinct()
+                            .collect(Collectors.toMap(
+                                    partition -> partition, partition -> RecordsToDelete.beforeOffset(-1))))
+                    .all());
+        }
+        Map<String, String> original = configure(PROGRESS, Map.of("message.timestamp.type", "CreateTime"));
+        long firstMs = System.currentTimeMillis() - PROGRESS_RETENTION.toMillis();
         try (KafkaProducer<byte[], byte[]> producer =
                 producer(Map.of("compression.type", "lz4", "batch.size", 0, "linger.ms", 0))) {
-            repeat(producer, newest(read(PROGRESS), ""), PROGRESS_RETENTION.dividedBy(SYNC));
+            Writes.all(
+                    producer,
+                    LongStream.range(0, PROGRESS_RETENTION.dividedBy(SYNC))
+                            .boxed()
+                            .flatMap(round -> reports.stream()
+                                    .map(report -> new ProducerRecord<>(
+                                            PROGRESS,
+                                            report.partition(),
+                                            firstMs + round * SYNC.toMillis(),
+                                            report.key(),
+                                            report.value()))));
         }
+        configure(PROGRESS, original);
     }
 
     private KafkaProducer<byte[], byte[]> producer(Map<String, Object> settings) {
@@ -128,9 +156,9 @@ record StateAging(KafkaCluster cluster) {
         return records;
     }
 
-    /** Sets configs of the state topic, and returns their previous values. */
-    private Map<String, String> configure(Map<String, String> configs) {
-        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, STATE);
+    /** Sets configs of a topic, and returns their previous values. */
+    private Map<String, String> configure(String name, Map<String, String> configs) {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
         try (Admin admin = cluster.admin()) {
             Config before = Objects.requireNonNull(
                     Topics.result(admin.describeConfigs(List.of(topic)).all()).get(topic));
@@ -140,8 +168,7 @@ record StateAging(KafkaCluster cluster) {
                     .toList();
             Topics.result(admin.incrementalAlterConfigs(Map.of(topic, changes)).all());
             return configs.keySet().stream()
-                    .collect(Collectors.toMap(
-                            name -> name, name -> before.get(name).value()));
+                    .collect(Collectors.toMap(key -> key, key -> before.get(key).value()));
         }
     }
 }

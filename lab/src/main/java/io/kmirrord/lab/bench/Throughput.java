@@ -64,7 +64,7 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(14);
+        return Duration.ofMinutes(22);
     }
 
     @Override
