@@ -71,7 +71,9 @@ final class NamedClusterTest {
                 "MIRRORCTL_COMMAND_CONFIG",
                 file.resolveSibling("east.properties").toString());
 
-        assertThat(client("--cluster west list")).isEqualTo(Map.of("bootstrap.servers", "west-1:9092"));
+        assertThat(client("--cluster west list"))
+                .isEqualTo(Map.of(
+                        "bootstrap.servers", "west-1:9092", "metric.reporters", "", "enable.metrics.push", "false"));
         assertThat(client("list")).containsEntry("client.id", "east");
     }
 
