@@ -90,13 +90,14 @@ public final class StopSettling {
         Pass pass = next.computeIfAbsent(mirror, name -> new Pass(new HashSet<>(), new CompletableFuture<>()));
         pass.partitions.add(partition);
         if (running.add(mirror)) {
-            gathering.execute(() -> Threads.start("kmirrord-settling", () -> run(mirror)));
+            gathering.execute(() ->
+                    next(mirror).ifPresent(first -> Threads.start("kmirrord-settling", () -> run(mirror, first))));
         }
         return pass.done;
     }
 
-    private void run(String mirror) {
-        for (Optional<Pass> pass = next(mirror); pass.isPresent(); pass = next(mirror)) {
+    private void run(String mirror, Pass first) {
+        for (Optional<Pass> pass = Optional.of(first); pass.isPresent(); pass = next(mirror)) {
             try (Settling settling = new Settling(mirror, Set.copyOf(pass.get().partitions))) {
                 settling.run();
             }
