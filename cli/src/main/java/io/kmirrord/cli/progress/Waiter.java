@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -110,11 +109,15 @@ public final class Waiter {
                 return seen;
             }
             try {
-                // A check covers every partition and runs on the thread that reads the changes, so it leaves that
-                // thread time to read.
-                TimeUnit.NANOSECONDS.sleep(Math.min(Math.min(left, 2 * tookNanos), CHECK_EVERY.toNanos()));
-                var pause = Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime()));
-                destination.awaitChange(pause.compareTo(CHECK_EVERY) < 0 ? pause : CHECK_EVERY);
+                // A check covers every partition and runs on the thread that reads the changes, so changes are
+                // collected for twice its duration.
+                long collectUntilNanos =
+                        System.nanoTime() + Math.min(Math.min(left, 2 * tookNanos), CHECK_EVERY.toNanos());
+                var pause = Duration.ofNanos(Math.min(left, CHECK_EVERY.toNanos()));
+                do {
+                    destination.awaitChange(pause);
+                    pause = Duration.ofNanos(collectUntilNanos - System.nanoTime());
+                } while (pause.toMillis() > 0);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new CliException(ExitCode.INTERNAL, "interrupted while waiting", e);

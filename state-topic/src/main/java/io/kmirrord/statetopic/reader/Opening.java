@@ -51,7 +51,7 @@ public final class Opening {
     private final Answers answers;
     private final CompletableFuture<StateTopic> opened = new CompletableFuture<>();
 
-    /** What the topic is opened for; see the methods of {@link io.kmirrord.statetopic.client.StateClients}. */
+    /** The purpose of an opening; see the methods of {@link io.kmirrord.statetopic.client.StateClients}. */
     public enum Use {
         LASTING,
         /** Without replaced heartbeats and partition states, as the following ones. */
