@@ -46,7 +46,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Times the failover of many partitions, and their failback, which salvages and truncates a tail of every partition. Both clusters have
- * one broker. Stateless.
+ * one broker, and they swap roles after each round. Stateless.
  */
 final class FailbackTime implements Benchmark {
     private static final int PARTITIONS = 10_000;
@@ -55,8 +55,8 @@ final class FailbackTime implements Benchmark {
     private static final int PARTITIONS_PER_TOPIC = 10;
     private static final int TOPICS_PER_REQUEST = 50;
     private static final int TAIL_RECORDS = 3;
-    /** The offsets of a mirrored record, the stop's mark, and a record that was written after the failover. */
-    private static final long FINAL_END = 3;
+    /** A round adds the stop's mark and a record that is written after the failover. */
+    private static final int OFFSETS_PER_ROUND = 2;
     /** Files and memory maps of a broker apart from those of the measured partitions. */
     private static final int RESERVE = 3_000;
 
@@ -71,7 +71,7 @@ final class FailbackTime implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(12);
+        return Duration.ofMinutes(20);
     }
 
     @Override
@@ -97,7 +97,7 @@ final class FailbackTime implements Benchmark {
                 .toList();
         try {
             requireLimits(partitions.size());
-            new Round(run, run.folder(), topics, partitions).measure();
+            new Trial(run, run.folder(), topics, partitions).measure();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -121,9 +121,19 @@ final class FailbackTime implements Benchmark {
         }
     }
 
-    private record Side(KafkaCluster cluster, Daemons daemons, Admin admin) {}
+    /** A cluster. The mirror that has it as its source, and the profile of that source, have its name. */
+    private record Side(KafkaCluster cluster, Daemons daemons, Admin admin) {
+        private String name() {
+            return cluster.name();
+        }
+    }
 
-    private record Round(Run run, Path dir, List<String> topics, List<TopicPartition> partitions) {
+    /** Returns the end offset of every partition of both clusters when a round starts. */
+    private static long commonEnd(int round) {
+        return 1 + (long) OFFSETS_PER_ROUND * round;
+    }
+
+    private record Trial(Run run, Path dir, List<String> topics, List<TopicPartition> partitions) {
         private void measure() throws IOException {
             run.note("starting two clusters and creating " + partitions.size() + " partitions");
             Side west = start(WEST);
@@ -139,31 +149,43 @@ final class FailbackTime implements Benchmark {
                     .profiles()
                     .write(EAST, Map.of("bootstrap.servers", east.cluster().bootstrapServers()));
             startDaemon(east);
-            diverge(west, east);
+            mirror(west, east);
+            for (int round = 0; round <= run.rounds(2) && run.hasTime(); round++) {
+                List<Side> sides = Run.inTurn(List.of(west, east), round);
+                failOverAndBack(sides.get(0), sides.get(1), round);
+            }
+        }
+
+        /** Leaves {@code lost} as the destination of {@code active}, which is the state that the next round needs. */
+        private void failOverAndBack(Side lost, Side active, int round) throws IOException {
+            change(active, "pause " + lost.name() + " --topics wide-.*");
+            write(lost, "tail of round " + round, TAIL_RECORDS);
 
             // A clean shutdown moves every recovery point to the log end, so each truncation has to lower one.
             run.note("stopping the source");
-            KafkaNode lost = west.cluster().node(1);
-            if (!lost.process().stop(PATIENCE)) {
+            lost.daemons().close();
+            KafkaNode broker = lost.cluster().node(1);
+            if (!broker.process().stop(PATIENCE)) {
                 throw new IllegalStateException("the source did not shut down within " + PATIENCE.toSeconds() + " s");
             }
-            double failover = seconds(() -> change(EAST, "failover west --yes"));
-            lost.launch();
-            write(east, "after", 1);
-            lost.awaitReady(PATIENCE);
-            awaitEnds(west, 1 + TAIL_RECORDS);
-            startDaemon(west);
+            double failover = seconds(() -> change(active, "failover " + lost.name() + " --yes"));
+            broker.launch();
+            write(active, kindAt(commonEnd(round + 1) - 1), 1);
+            broker.awaitReady(PATIENCE);
+            awaitEnds(lost, commonEnd(round) + TAIL_RECORDS);
+            startDaemon(lost);
 
+            long loss = (long) TAIL_RECORDS * partitions.size();
             double failback = seconds(() -> {
-                change(EAST, "failback west --yes --confirm-loss " + (long) TAIL_RECORDS * partitions.size());
-                awaitEnds(west, FINAL_END);
+                change(active, "failback " + lost.name() + " --yes --confirm-loss " + loss);
+                awaitEnds(lost, commonEnd(round + 1));
             });
             run.note("checking the records and the salvages");
-            requireRecords(west);
-            requireSalvages();
+            requireRecords(lost, round);
+            requireSalvages(lost, active, round);
             String row = String.format(Locale.ROOT, "%,d partitions", partitions.size());
-            run.record(row, FAILOVER, 0, false, failover);
-            run.record(row, FAILBACK, 0, false, failback);
+            run.record(row, FAILOVER, round, round > 0, failover);
+            run.record(row, FAILBACK, round, round > 0, failback);
         }
 
         /** Starts a broker, but not yet its daemon. */
@@ -185,14 +207,14 @@ final class FailbackTime implements Benchmark {
                     .build();
             HttpClient client = HttpClient.newHttpClient();
             Topics.await(
-                    "the daemon of " + side.cluster().name() + " has started",
+                    "the daemon of " + side.name() + " has started",
                     () -> client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
                             .handle((response, notListening) -> notListening == null && response.statusCode() == 200)
                             .join());
         }
 
-        /** Leaves each partition with one mirrored record, and with a tail that only the source has. */
-        private void diverge(Side west, Side east) {
+        /** Leaves each partition with one mirrored record, and times the commands that read this mirror. */
+        private void mirror(Side west, Side east) {
             for (int from = 0; from < topics.size(); from += TOPICS_PER_REQUEST) {
                 List<NewTopic> some = topics.subList(from, Math.min(topics.size(), from + TOPICS_PER_REQUEST)).stream()
                         .map(topic -> new NewTopic(topic, PARTITIONS_PER_TOPIC, (short) 1))
@@ -200,9 +222,9 @@ final class FailbackTime implements Benchmark {
                 Topics.result(west.admin().createTopics(some).all());
             }
             awaitEnds(west, 0);
-            write(west, "common", 1);
-            change(EAST, "create west --source west --set replication.factor=1");
-            change(EAST, "start west --topics wide-.*");
+            write(west, kindAt(0), 1);
+            change(east, "create west --source west --set replication.factor=1");
+            change(east, "start west --topics wide-.*");
             awaitEnds(east, 1);
             run.attempt(
                     "list and describe",
@@ -214,8 +236,10 @@ final class FailbackTime implements Benchmark {
                                     .withArchive(),
                             "",
                             run.rounds(3)));
-            change(EAST, "pause west --topics wide-.*");
-            write(west, "tail", TAIL_RECORDS);
+        }
+
+        private static String kindAt(long offset) {
+            return "kept at offset " + offset;
         }
 
         private static String value(String kind, TopicPartition partition, int index) {
@@ -247,7 +271,7 @@ final class FailbackTime implements Benchmark {
             Map<TopicPartition, OffsetSpec> latest = partitions.stream()
                     .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
             Topics.await(
-                    "every partition of " + side.cluster().name() + " ends at offset " + end,
+                    "every partition of " + side.name() + " ends at offset " + end,
                     () -> side.admin()
                             .listOffsets(latest)
                             .all()
@@ -259,26 +283,28 @@ final class FailbackTime implements Benchmark {
         }
 
         /** Requires that the tails were replaced by what the active cluster has. */
-        private void requireRecords(Side west) {
+        private void requireRecords(Side returned, int round) {
+            // The first record, and one from each round.
+            int records = (2 + round) * partitions.size();
             Map<String, Object> settings = Map.of(
                     "bootstrap.servers",
-                    west.cluster().bootstrapServers(),
+                    returned.cluster().bootstrapServers(),
                     "auto.offset.reset",
                     "earliest",
                     "max.poll.records",
-                    2 * partitions.size());
+                    records);
             List<ConsumerRecord<String, String>> read = new ArrayList<>();
             try (KafkaConsumer<String, String> consumer =
                     new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
                 consumer.assign(partitions);
                 Topics.await("the returned cluster's records are read", () -> {
                     consumer.poll(Duration.ofSeconds(1)).forEach(read::add);
-                    return read.size() >= 2 * partitions.size();
+                    return read.size() >= records;
                 });
             }
             for (ConsumerRecord<String, String> record : read) {
                 TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-                String expected = value(record.offset() == 0 ? "common" : "after", partition, 0);
+                String expected = value(kindAt(record.offset()), partition, 0);
                 if (!record.value().equals(expected)) {
                     throw new IllegalStateException("after the failback, offset " + record.offset() + " of " + partition
                             + " holds " + record.value() + " instead of " + expected);
@@ -287,23 +313,26 @@ final class FailbackTime implements Benchmark {
         }
 
         /** Requires that the inventory names a file with the whole tail of every partition. */
-        private void requireSalvages() throws IOException {
+        private void requireSalvages(Side returned, Side active, int round) throws IOException {
             Map<TopicPartition, Path> files = new HashMap<>();
             Topics.await("every partition has a salvage", () -> {
-                for (JsonNode salvage :
-                        json(output(WEST, "salvage list east --output json")).path("salvages")) {
-                    files.put(
-                            new TopicPartition(
-                                    salvage.path("topic").asText(),
-                                    salvage.path("partition").asInt()),
-                            Path.of(salvage.path("path").asText()));
+                String listed = output(returned, "salvage list " + active.name() + " --output json");
+                for (JsonNode salvage : json(listed).path("salvages")) {
+                    // The inventory also has the salvages of earlier rounds.
+                    if (salvage.path("fromOffset").asLong() == commonEnd(round)) {
+                        files.put(
+                                new TopicPartition(
+                                        salvage.path("topic").asText(),
+                                        salvage.path("partition").asInt()),
+                                Path.of(salvage.path("path").asText()));
+                    }
                 }
                 return files.keySet().equals(Set.copyOf(partitions));
             });
             for (Map.Entry<TopicPartition, Path> file : files.entrySet()) {
                 String content = Files.readString(file.getValue(), StandardCharsets.ISO_8859_1);
                 for (int index = 0; index < TAIL_RECORDS; index++) {
-                    String record = value("tail", file.getKey(), index);
+                    String record = value("tail of round " + round, file.getKey(), index);
                     if (!content.contains(record)) {
                         throw new IllegalStateException("the salvage " + file.getValue() + " lacks " + record);
                     }
@@ -325,12 +354,12 @@ final class FailbackTime implements Benchmark {
             return (System.nanoTime() - startNanos) / 1e9;
         }
 
-        private void change(String cluster, String line) {
-            run.note("mirrorctl --cluster " + cluster + " " + line);
-            output(cluster, line + " --timeout " + PATIENCE.toSeconds() + "s");
+        private void change(Side side, String line) {
+            run.note("mirrorctl --cluster " + side.name() + " " + line);
+            output(side, line + " --timeout " + PATIENCE.toSeconds() + "s");
         }
 
-        private String output(String cluster, String line) {
+        private String output(Side side, String line) {
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
             Context process = Context.of(new Console(new PrintWriter(out, true), new PrintWriter(err, true)));
@@ -344,7 +373,7 @@ final class FailbackTime implements Benchmark {
                     process.operator(),
                     process.clock(),
                     process.ids());
-            int code = Mirrorctl.run(named, ("--cluster " + cluster + " " + line).split(" ", -1));
+            int code = Mirrorctl.run(named, ("--cluster " + side.name() + " " + line).split(" ", -1));
             if (code != ExitCode.OK) {
                 throw new CliException(code, "mirrorctl " + line + " printed: " + err + out);
             }
