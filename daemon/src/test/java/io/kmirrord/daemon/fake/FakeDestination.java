@@ -28,6 +28,7 @@ public final class FakeDestination implements DestinationAccess {
     private final List<Long> drained = new ArrayList<>();
     private Map<Integer, Undrained> undrained = Map.of();
     private Consumer<Topic> deleted = topic -> {};
+    private CompletableFuture<Void> deletionResponse = CompletableFuture.completedFuture(null);
 
     public synchronized void nodes(Set<Integer> registered, Set<Integer> voters) {
         brokers.clear();
@@ -155,6 +156,11 @@ public final class FakeDestination implements DestinationAccess {
         deleted = reaction;
     }
 
+    /** Deletions take effect immediately, and return this response. */
+    public synchronized void respondToDeletions(CompletableFuture<Void> response) {
+        deletionResponse = response;
+    }
+
     @Override
     public synchronized CompletableFuture<Void> deleteTopic(UUID id) {
         Topic topic = topics.values().stream()
@@ -168,7 +174,7 @@ public final class FakeDestination implements DestinationAccess {
             topic(topic);
             return CompletableFuture.failedFuture(e);
         }
-        return CompletableFuture.completedFuture(null);
+        return deletionResponse;
     }
 
     @Override

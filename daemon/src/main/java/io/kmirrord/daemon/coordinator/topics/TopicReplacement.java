@@ -12,6 +12,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.configs.ConfigChange;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +46,9 @@ record TopicReplacement(MirrorCalls calls) {
 
     /** Time for the leaders to apply the limit, and to complete the appends that preceded it. */
     private static final long SETTLE_MS = 1_000;
+
+    /** Limits the requests to the controller while a deletion does not complete. */
+    private static final Duration OVERLAP = Duration.ofSeconds(2);
 
     /** Returns the destination's topics without those that can be replaced, as if they did not exist. */
     DestinationAccess.Described withoutEmpty(DestinationAccess.Described there, SourceTopics source) {
@@ -127,19 +130,20 @@ record TopicReplacement(MirrorCalls calls) {
             Map<String, DestinationAccess.Topic> others = others(undo.keySet(), requests);
             Set<String> empty = empty(others.values());
             others.forEach((name, topic) -> {
-                String problem =
-                        empty.contains(name) ? delete(topic) : "it has records, or a partition without a leader";
-                if (problem != null) {
-                    kept.put(name, kept(name, problem));
+                if (!empty.contains(name)) {
+                    kept.put(name, kept(name, "it has records, or a partition without a leader"));
                     return;
                 }
-                undo.remove(name);
-                // Immediately, because clients request the topic again as soon as they notice the deletion.
-                Map<String, String> again = TopicCreation.create(
-                        calls.parts().controller(), List.of(Objects.requireNonNull(requests.get(name))));
-                failed.remove(name);
-                failed.putAll(again);
-                LOG.info("mirror {}: deleted the empty topic {} (--replace-empty)", calls.mirror(), name);
+                try {
+                    Map<String, String> again = deleteAndCreate(topic, Objects.requireNonNull(requests.get(name)));
+                    undo.remove(name);
+                    failed.remove(name);
+                    failed.putAll(again);
+                    LOG.info("mirror {}: deleted the empty topic {} (--replace-empty)", calls.mirror(), name);
+                } catch (NoAnswerException e) {
+                    String why = DaemonsPrincipal.refusal(e.reason(), "DELETE on topic " + name);
+                    kept.put(name, kept(name, "it cannot be deleted: " + why));
+                }
             });
         } finally {
             allowWrites(undo);
@@ -195,14 +199,29 @@ record TopicReplacement(MirrorCalls calls) {
         }
     }
 
-    /** Deletes by id, so that no later topic of the same name is hit. Returns why that failed, or null. */
-    private @Nullable String delete(DestinationAccess.Topic topic) {
-        try {
-            await(() -> calls.parts().destination().deleteTopic(topic.id()));
-            return null;
-        } catch (NoAnswerException e) {
-            return "it cannot be deleted: " + DaemonsPrincipal.refusal(e.reason(), "DELETE on topic " + topic.name());
-        }
+    /**
+     * Deletes by id, so that no later topic of the same name is hit. Clients notice a deletion as early as its response arrives, and request
+     * the topic again. The controller frees the name before it commits the deletion, so the creation is repeated while the deletion is in flight.
+     *
+     * @return why the successor cannot be created, by its name
+     * @throws NoAnswerException if the deletion fails
+     */
+    private Map<String, String> deleteAndCreate(DestinationAccess.Topic topic, CreateTopic successor) {
+        boolean created = await(() -> {
+            CompletableFuture<Void> deletion = calls.parts().destination().deleteTopic(topic.id());
+            long deadline = System.nanoTime() + OVERLAP.toNanos();
+            while (!deletion.isDone() && System.nanoTime() - deadline < 0) {
+                if (create(successor).isEmpty()) {
+                    return CompletableFuture.completedFuture(true);
+                }
+            }
+            return deletion.thenApply(deleted -> false);
+        });
+        return created ? Map.of() : create(successor);
+    }
+
+    private Map<String, String> create(CreateTopic request) {
+        return TopicCreation.create(calls.parts().controller(), List.of(request));
     }
 
     private static Refusal kept(String name, String why) {

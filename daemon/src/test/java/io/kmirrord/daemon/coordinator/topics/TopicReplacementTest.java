@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,6 +97,34 @@ final class TopicReplacementTest {
         assertThat(outcome.done()).as(outcome.message()).isTrue();
         assertThat(site.destination.topicIds(Set.of("a")).join()).containsEntry("a", A);
         assertThat(limits).as("writes are rejected at each deletion").containsExactly("0", "0");
+    }
+
+    @Test
+    void theMirrorTopicIsCreatedBeforeTheDeletionIsConfirmed() {
+        site.destination.respondToDeletions(new CompletableFuture<>());
+
+        RecordValue.Outcome outcome = start(true);
+
+        assertThat(outcome.done()).as(outcome.message()).isTrue();
+        assertThat(site.destination.topicIds(Set.of("a")).join()).containsEntry("a", A);
+    }
+
+    @Test
+    void aCreationThatOvertakesTheDeletionIsRepeated() {
+        AtomicInteger overtaking = new AtomicInteger(3);
+        site.destination.respondToDeletions(new CompletableFuture<>());
+        site.bridge.rule(request -> request instanceof Request.CreateTopic
+                        && (site.destination.partitions("a") > 0 || overtaking.getAndDecrement() > 0)
+                ? new BridgeException(ErrorCode.EXISTS, "the name is taken")
+                : site.controller.answer(request));
+        List<UUID> deleted = new CopyOnWriteArrayList<>();
+        site.destination.onDelete(topic -> deleted.add(topic.id()));
+
+        RecordValue.Outcome outcome = start(true);
+
+        assertThat(outcome.done()).as(outcome.message()).isTrue();
+        assertThat(site.destination.topicIds(Set.of("a")).join()).containsEntry("a", A);
+        assertThat(deleted).containsExactly(OTHER);
     }
 
     @Test
