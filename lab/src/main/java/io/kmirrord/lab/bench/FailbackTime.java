@@ -71,7 +71,7 @@ final class FailbackTime implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(20);
+        return Duration.ofMinutes(25);
     }
 
     @Override
