@@ -13,15 +13,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** A mirror in this daemon: its source and what the shards need of it. Confined to the node queue, but for {@link #copy}. */
 final class MirrorRuntime implements AutoCloseable {
-    private static final long CHECKS_IDLE_SECONDS = 30;
 
     private final String name;
     private final ExecutorService checks;
@@ -47,7 +43,7 @@ final class MirrorRuntime implements AutoCloseable {
             Consumer<SourceView> listener) {
         this.name = name;
         this.connection = connection;
-        checks = checks(name);
+        checks = Threads.pool("kmirrord-check-" + name, 1);
         StateTopicConfig there = StateTopicConfig.of(connection.profile().kafkaClient())
                 .withStateTopic(parts.stateConfig().stateTopic())
                 .withProgressTopic(parts.stateConfig().progressTopic());
@@ -120,19 +116,6 @@ final class MirrorRuntime implements AutoCloseable {
                 checks,
                 new java.util.SplittableRandom(),
                 parts.metrics());
-    }
-
-    /** One thread, which ends when there is nothing to check for a while. */
-    private static ExecutorService checks(String name) {
-        ThreadPoolExecutor made = new ThreadPoolExecutor(
-                1,
-                1,
-                CHECKS_IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> Threads.daemon("kmirrord-check-" + name, task));
-        made.allowCoreThreadTimeOut(true);
-        return made;
     }
 
     @Override

@@ -19,9 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,15 +48,7 @@ final class Salvage {
 
     /** Returns the executor for a daemon's salvages; it has no threads while idle. */
     static ExecutorService threads() {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                AT_ONCE,
-                AT_ONCE,
-                10,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> Threads.daemon("kmirrord-salvage", task));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+        return Threads.pool("kmirrord-salvage", AT_ONCE);
     }
 
     /** Reads what a cut removes. */

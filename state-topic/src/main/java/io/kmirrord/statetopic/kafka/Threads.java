@@ -2,9 +2,15 @@
 package io.kmirrord.statetopic.kafka;
 
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** Threads of this module. Stateless. */
 public final class Threads {
+    private static final long IDLE_SECONDS = 5;
+
     private Threads() {}
 
     /** Starts a daemon thread. */
@@ -19,6 +25,19 @@ public final class Threads {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
+    }
+
+    /** Returns an executor with an unbounded queue and at most {@code threads} daemon threads, which end while they are idle. */
+    public static ExecutorService pool(String name, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> daemon(name, task));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     /** Waits for a thread to end, unless it is the caller's. Returns whether it did. Returns early when interrupted. */

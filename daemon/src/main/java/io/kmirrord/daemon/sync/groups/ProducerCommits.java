@@ -6,9 +6,7 @@ import io.kmirrord.statetopic.kafka.Threads;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -23,7 +21,7 @@ public final class ProducerCommits implements GroupCommits {
     private final Map<String, Object> client;
     private final Admin admin;
     private final String transactionalId;
-    private final ThreadPoolExecutor thread;
+    private final ExecutorService thread = Threads.pool("kmirrord-groups", 1);
     private @Nullable Brokers brokers;
     private @Nullable OffsetTransactions transactions;
     private volatile boolean holds;
@@ -39,14 +37,6 @@ public final class ProducerCommits implements GroupCommits {
         this.client = Map.copyOf(client);
         this.admin = admin;
         this.transactionalId = transactionalId;
-        thread = new ThreadPoolExecutor(
-                1,
-                1,
-                5,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> Threads.daemon("kmirrord-groups", task));
-        thread.allowCoreThreadTimeOut(true);
     }
 
     @Override
