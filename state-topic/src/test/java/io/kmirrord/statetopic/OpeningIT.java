@@ -7,11 +7,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import io.kmirrord.statetopic.client.StateClients;
+import io.kmirrord.statetopic.kafka.Deadline;
+import io.kmirrord.statetopic.topic.PreparedTopic;
+import io.kmirrord.statetopic.topic.TopicSetup;
 import io.kmirrord.testkit.process.FreePorts;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.ForwardingAdmin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -85,6 +95,27 @@ final class OpeningIT {
                     "{\"type\":\"Magic\",\"v\":1}",
                     "{\"type\":\"Magic\",\"v\":1,\"format\":\"kmirrord\",\"formatVersion\":2}");
             refused(foreign, true, Reason.FOREIGN_FORMAT, "format newer than version 1");
+        }
+    }
+
+    @Test
+    void anAutomaticallyCreatedStateTopicIsReplacedAgainIfAClientIsFaster() {
+        StateTopicConfig config = SHARED.config("raced").withStateTopic(StateTopicConfig.DEFAULT_STATE_TOPIC);
+        SHARED.create(config.stateTopic(), 1, 1, Map.of());
+        AtomicBoolean clientIsFaster = new AtomicBoolean(true);
+        try (Admin admin = new ForwardingAdmin(Map.of("bootstrap.servers", config.bootstrapServers())) {
+            @Override
+            public CreateTopicsResult createTopics(Collection<NewTopic> topics, CreateTopicsOptions options) {
+                if (clientIsFaster.getAndSet(false)) {
+                    SHARED.create(config.stateTopic(), 1, 1, Map.of());
+                }
+                return super.createTopics(topics, options);
+            }
+        }) {
+            PreparedTopic prepared = new TopicSetup(admin, config, Deadline.in(config.timeout())).prepare(true);
+
+            assertThat(clientIsFaster).isFalse();
+            assertThat(prepared.warnings()).isEmpty();
         }
     }
 

@@ -68,7 +68,8 @@ public final class TopicSetup {
 
         NewTopic missing = TopicSettings.state(config.stateTopic(), brokers.size());
         TopicDescription state = existing(missing, create).orElseThrow(() -> notFound());
-        if (create && isAutoCreated(state)) {
+        // A producer that still retries can recreate it between the deletion and the creation.
+        while (create && isAutoCreated(state)) {
             state = replace(state, missing);
         }
         TopicFacts facts = facts(state);
