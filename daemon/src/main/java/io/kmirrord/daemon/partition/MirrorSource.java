@@ -49,7 +49,8 @@ final class MirrorSource {
         this.positions = positions;
         this.fetches = new SingleFetches(
                 broker -> client.openSession(broker, SingleFetches.OPTIONS),
-                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+                // On the timer's thread: with two cores, the default executor starts a thread for each fetch.
+                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run));
     }
 
     WireClient client() {
