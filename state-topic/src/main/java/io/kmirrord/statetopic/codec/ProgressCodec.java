@@ -32,6 +32,7 @@ public final class ProgressCodec {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
     /**
@@ -91,20 +92,35 @@ public final class ProgressCodec {
         }
         List<PartitionProgress> partitions = new ArrayList<>();
         for (JsonNode partition : node.path("partitions")) {
-            if (partition instanceof ObjectNode fields) {
-                // Not written by earlier releases.
-                fields.putIfAbsent("leaderEpoch", IntNode.valueOf(-1));
-                fields.putIfAbsent("sourceAwaySinceMs", IntNode.valueOf(-1));
-                if (!fields.hasNonNull("confirmation")) {
-                    fields.set("confirmation", mapper.valueToTree(PartitionProgress.Confirmation.NONE));
-                }
-            }
-            try {
-                partitions.add(mapper.treeToValue(partition, PartitionProgress.class));
-            } catch (IllegalArgumentException e) {
-                throw new IOException(e.getMessage(), e);
-            }
+            partitions.add(report(partition));
         }
         return partitions;
+    }
+
+    /**
+     * Reads one report of {@link RawReport#split}.
+     *
+     * @throws IOException if it is not one that this release can read
+     */
+    public PartitionProgress decode(RawReport report) throws IOException {
+        return report(
+                mapper.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(report.json()));
+    }
+
+    private PartitionProgress report(JsonNode report) throws IOException {
+        if (!(report instanceof ObjectNode fields)) {
+            throw new IOException("accepted: reports that are JSON objects");
+        }
+        // Not written by earlier releases.
+        fields.putIfAbsent("leaderEpoch", IntNode.valueOf(-1));
+        fields.putIfAbsent("sourceAwaySinceMs", IntNode.valueOf(-1));
+        if (!fields.hasNonNull("confirmation")) {
+            fields.set("confirmation", mapper.valueToTree(PartitionProgress.Confirmation.NONE));
+        }
+        try {
+            return mapper.treeToValue(fields, PartitionProgress.class);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 }

@@ -2,7 +2,6 @@
 package io.kmirrord.statetopic.progress;
 
 import io.kmirrord.statemachine.PartitionId;
-import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressHistory;
 import io.kmirrord.statetopic.ProgressNeed;
 import io.kmirrord.statetopic.ProgressReader;
@@ -14,10 +13,8 @@ import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.Threads;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +26,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -127,13 +123,25 @@ public final class KafkaProgressReader implements ProgressReader {
             @Nullable String mirror,
             Deadline deadline) {
         long sinceMs = clock.millis() - periodMs;
+        Map<PartitionId, ProgressHistory> all =
+                Histories.of(codec, histories -> readSince(sinceMs, consumer, ends, deadline, histories));
+        all.keySet().removeIf(partition -> mirror != null && !mirror.equals(partition.mirror()));
+        return all;
+    }
+
+    private void readSince(
+            long sinceMs,
+            Consumer<byte[], byte[]> consumer,
+            Map<TopicPartition, Long> ends,
+            Deadline deadline,
+            Histories histories) {
         var begins = consumer.offsetsForTimes(
                 ends.keySet().stream().collect(Collectors.toMap(Function.identity(), partition -> sinceMs)));
         ends.forEach((partition, end) -> {
             var begin = begins.get(partition);
             consumer.seek(partition, begin == null ? end : begin.offset());
         });
-        Map<PartitionId, ProgressHistory> histories = new HashMap<>();
+
         while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
             if (deadline.passed() || Thread.currentThread().isInterrupted()) {
                 throw new StateTopicException(
@@ -141,33 +149,8 @@ public final class KafkaProgressReader implements ProgressReader {
                         "topic " + config.progressTopic() + " was not read within " + config.timeout()
                                 + ". Check the leaders of its partitions, or retry with a longer timeout");
             }
-            consumer.poll(POLL).forEach(record -> take(record, mirror, histories));
-        }
-        return histories;
-    }
-
-    private void take(
-            ConsumerRecord<byte[], byte[]> record,
-            @Nullable String mirror,
-            Map<PartitionId, ProgressHistory> histories) {
-        try {
-            for (PartitionProgress progress : codec.decode(record.value())) {
-                if (mirror == null || mirror.equals(progress.partition().mirror())) {
-                    boolean recent = record.timestamp() >= clock.millis() - RECENT_MS;
-                    histories.compute(
-                            progress.partition(),
-                            (partition, history) -> history == null
-                                    ? ProgressHistory.of(progress, recent)
-                                    : history.with(progress, recent));
-                }
-            }
-        } catch (IOException e) {
-            LOG.warn(
-                    "Skipped offset {} of {}-{}: {}",
-                    record.offset(),
-                    record.topic(),
-                    record.partition(),
-                    e.toString());
+            consumer.poll(POLL)
+                    .forEach(record -> histories.add(record, record.timestamp() >= clock.millis() - RECENT_MS));
         }
     }
 

@@ -50,6 +50,20 @@ final class ProgressCodecTest {
     }
 
     @Test
+    void whatThisReleaseWritesIsSplitWithoutDecoding() throws IOException {
+        List<RawReport> reports = RawReport.split(codec.encode(3, List.of(progress(0), progress(1)), 2_000)
+                        .get(0))
+                .orElseThrow();
+
+        assertThat(reports).map(RawReport::partition).hasSize(2).doesNotHaveDuplicates();
+        RawReport last = reports.get(1);
+        assertThat(List.of(last.leaderEpoch(), last.sourceEnd(), last.bytesAppended()))
+                .containsExactly(3L, 90L, 4_096L);
+        assertThat(last.continues(last)).isTrue();
+        assertThat(codec.decode(last)).isEqualTo(progress(1));
+    }
+
+    @Test
     void aReportOfAnEarlierReleaseHasNoConfirmation() throws IOException {
         String record = new String(codec.encode(3, List.of(progress(0)), 1_000).get(0), StandardCharsets.UTF_8);
         assertThat(codec.decode(bytes(record.replaceAll(",\"confirmation\":\\{[^}]*}", "")))
