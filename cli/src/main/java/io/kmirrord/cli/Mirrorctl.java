@@ -32,6 +32,7 @@ public final class Mirrorctl {
     /** Returns the console and the environment of this process. */
     public static Context ofThisProcess() {
         ErrorLog.install();
+        Preload.start();
         var out = new PrintWriter(new OutputStreamWriter(System.out, StandardCharsets.UTF_8), true);
         var err = new PrintWriter(new OutputStreamWriter(System.err, StandardCharsets.UTF_8), true);
         return Context.of(new Console(out, err, Terminal.isThere() ? terminalWidth() : Console.ENDLESS));

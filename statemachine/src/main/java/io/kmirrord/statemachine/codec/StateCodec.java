@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -66,7 +67,8 @@ public final class StateCodec {
     private static final Set<String> FORMER_REQUESTS =
             Set.of("TopicRequest", "FenceRequest", "EpochRequest", "ProducerIdRequest");
 
-    private final ObjectMapper mapper = JsonMapper.builder()
+    /** Shared, because a mapper inspects each type on first use. */
+    private static final ObjectMapper MAPPER = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -98,6 +100,20 @@ public final class StateCodec {
         return VALUES.keySet().stream().sorted();
     }
 
+    /** Inspects the types that the state topic of any running mirror contains, which otherwise delays the first records. */
+    public static void preload() {
+        for (Class<?> key : List.of(
+                RecordKey.Heartbeat.class,
+                RecordKey.MirrorPartitionState.class,
+                RecordKey.Mirror.class,
+                RecordKey.MirrorTopic.class,
+                RecordKey.Operation.class)) {
+            MAPPER.readerFor(key);
+            MAPPER.writerFor(key);
+            MAPPER.readerFor(VALUES.get(key.getSimpleName()));
+        }
+    }
+
     /** Returns the bytes of a key: the same for equal keys, always. */
     public byte[] encode(RecordKey key) {
         return bytes(key);
@@ -113,7 +129,7 @@ public final class StateCodec {
         String type =
                 "{\"" + TYPE + "\":\"" + content.getClass().getSimpleName() + "\",\"" + VERSION_FIELD + "\":" + VERSION;
         try {
-            byte[] components = mapper.writeValueAsBytes(content);
+            byte[] components = MAPPER.writeValueAsBytes(content);
             boolean none = components.length == 2;
             byte[] begin = (none ? type : type + ",").getBytes(StandardCharsets.UTF_8);
             int afterBrace = components.length - 1;
@@ -193,7 +209,7 @@ public final class StateCodec {
         if (bytes == null) {
             throw new UnreadableException(Decoded.Cause.MALFORMED, "a record without a key");
         }
-        JsonNode node = mapper.readTree(bytes);
+        JsonNode node = MAPPER.readTree(bytes);
         if (!(node instanceof ObjectNode object)
                 || !node.path(TYPE).isTextual()
                 || !node.path(VERSION_FIELD).isInt()) {
@@ -213,7 +229,7 @@ public final class StateCodec {
                     type.getSimpleName() + " of version " + version + "; accepted: 1 to " + VERSION);
         }
         supplyAdded(object);
-        return mapper.treeToValue(mayHoldOthers(bytes) ? printable(object, false) : object, type);
+        return MAPPER.treeToValue(mayHoldOthers(bytes) ? printable(object, false) : object, type);
     }
 
     /** Release 0.1 also defined a CheckRequest and a VerifyRequest, with other fields than those that are served now. */
@@ -233,17 +249,17 @@ public final class StateCodec {
         return false;
     }
 
-    private JsonNode printable(JsonNode node, boolean keepsLines) {
+    private static JsonNode printable(JsonNode node, boolean keepsLines) {
         if (node instanceof TextNode text) {
             return TextNode.valueOf(keepsLines ? Printable.lines(text.textValue()) : Printable.line(text.textValue()));
         }
         if (node instanceof ArrayNode array) {
-            ArrayNode all = mapper.createArrayNode();
+            ArrayNode all = MAPPER.createArrayNode();
             array.forEach(one -> all.add(printable(one, keepsLines)));
             return all;
         }
         if (node instanceof ObjectNode object) {
-            ObjectNode all = mapper.createObjectNode();
+            ObjectNode all = MAPPER.createObjectNode();
             object.properties()
                     .forEach(field -> all.set(
                             Printable.line(field.getKey()),
@@ -256,19 +272,19 @@ public final class StateCodec {
     }
 
     /** Adds the fields that values of earlier releases lack. */
-    private void supplyAdded(ObjectNode value) {
+    private static void supplyAdded(ObjectNode value) {
         if (value.path("start") instanceof ObjectNode previewed) {
             supplyAdded(previewed);
         }
         if (value.path("state").path("memory") instanceof ObjectNode memory) {
-            memory.putIfAbsent("gaps", mapper.valueToTree(Gaps.NONE));
+            supply(memory, "gaps", Gaps.NONE);
             memory.putIfAbsent("failedRevision", IntNode.valueOf(-1));
-            memory.putIfAbsent("cuts", mapper.valueToTree(Cuts.NONE));
+            supply(memory, "cuts", Cuts.NONE);
             memory.putIfAbsent("heldSinceMs", LongNode.valueOf(0));
             memory.putIfAbsent("heldStart", LongNode.valueOf(0));
             memory.putIfAbsent("chosenStart", LongNode.valueOf(0));
             memory.putIfAbsent("firstOffset", LongNode.valueOf(0));
-            memory.putIfAbsent("anchor", mapper.valueToTree(Anchor.NONE));
+            supply(memory, "anchor", Anchor.NONE);
         }
         if (value.path("state").path("failure") instanceof ObjectNode failure
                 && "CONTROLLER_UNSERVED".equals(failure.path("code").textValue())) {
@@ -277,15 +293,15 @@ public final class StateCodec {
         if (value.path("includes") instanceof ArrayNode includes && value.has("sourceClusterId")) {
             // Earlier releases followed every pattern of a mirror once anything of it was started.
             boolean begun = !value.path("sourceClusterId").isNull();
-            value.putIfAbsent("started", begun ? includes : mapper.createArrayNode());
+            value.putIfAbsent("started", begun ? includes : MAPPER.createArrayNode());
         }
         if (value.has("confirmCut") && value.has("desired")) {
-            value.putIfAbsent("seenEnds", mapper.createObjectNode());
-            value.putIfAbsent("chosenStarts", mapper.createObjectNode());
-            value.putIfAbsent("rewind", mapper.nullNode());
+            value.putIfAbsent("seenEnds", MAPPER.createObjectNode());
+            value.putIfAbsent("chosenStarts", MAPPER.createObjectNode());
+            value.putIfAbsent("rewind", MAPPER.nullNode());
         } else if (value.has("confirmCut")) {
             value.putIfAbsent("confirmedLoss", IntNode.valueOf(0));
-            value.putIfAbsent("replaceEmpty", mapper.getNodeFactory().booleanNode(false));
+            value.putIfAbsent("replaceEmpty", MAPPER.getNodeFactory().booleanNode(false));
             value.putIfAbsent("confirmConsumers", BooleanNode.FALSE);
             value.putIfAbsent("fromMs", LongNode.valueOf(DaemonRequest.StartRequest.EARLIEST));
         }
@@ -297,21 +313,27 @@ public final class StateCodec {
         }
         if (value.has("bridgeLinked")) {
             value.putIfAbsent("problem", TextNode.valueOf(""));
-            value.putIfAbsent("allowedAddresses", mapper.nullNode());
-            value.putIfAbsent("requests", mapper.createArrayNode());
-            value.putIfAbsent("coordinated", mapper.createObjectNode());
-            value.putIfAbsent("forgotten", mapper.createArrayNode());
+            value.putIfAbsent("allowedAddresses", MAPPER.nullNode());
+            value.putIfAbsent("requests", MAPPER.createArrayNode());
+            value.putIfAbsent("coordinated", MAPPER.createObjectNode());
+            value.putIfAbsent("forgotten", MAPPER.createArrayNode());
         }
         if (value.path("cutsFollowed") instanceof ArrayNode cuts) {
             value.putIfAbsent(
                     "revision", LongNode.valueOf(value.path("partitions").size() + (long) cuts.size()));
-            value.putIfAbsent("cutsOwed", mapper.createArrayNode());
-            value.putIfAbsent("ownPlaces", mapper.createArrayNode());
+            value.putIfAbsent("cutsOwed", MAPPER.createArrayNode());
+            value.putIfAbsent("ownPlaces", MAPPER.createArrayNode());
             for (JsonNode owed : value.path("cutsOwed")) {
                 if (owed instanceof ObjectNode one) {
                     one.putIfAbsent("seen", LongNode.valueOf(-1));
                 }
             }
+        }
+    }
+
+    private static void supply(ObjectNode object, String field, Record absent) {
+        if (!object.has(field)) {
+            object.set(field, MAPPER.valueToTree(absent));
         }
     }
 
