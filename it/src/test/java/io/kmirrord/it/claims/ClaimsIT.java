@@ -64,10 +64,12 @@ final class ClaimsIT {
         try (Round round = new Round(scenario, testbed, history)) {
             round.play();
         } catch (RuntimeException | AssertionError e) {
+            history.abort(e);
             // The round has left its mirrors and faults behind.
             testbed.close();
             throw new AssertionError(history.violations() + "\n" + history + "\n" + testbed.daemonLogs(), e);
         }
+        history.end();
         reusable = testbed;
         assertThat(history.violations()).as(history::toString).isEmpty();
     }

@@ -30,6 +30,17 @@ final class History {
         add("VIOLATION: " + description);
     }
 
+    /** Prints the outcome, because JUnit reports none before the last seed of a long run has ended. */
+    void end() {
+        add("OUTCOME of seed %d: %s".formatted(seed, violations.isEmpty() ? "passed" : "failed"));
+    }
+
+    /** As {@link #end}, for a round that could not be completed. */
+    void abort(Throwable cause) {
+        add("OUTCOME of seed %d: aborted by %s".formatted(seed, cause));
+        cause.printStackTrace(System.out);
+    }
+
     List<String> violations() {
         return List.copyOf(violations);
     }
