@@ -196,12 +196,19 @@ record Checker(Flow flow) {
 
     /** Waits until the mirror has recovered from the faults, as far as it can. */
     void awaitRecovery() {
-        Patience.until(Patience.RECOVERY, () -> isSettled(flow.operator().describe()));
+        if (!Patience.until(Patience.RECOVERY, () -> isSettled(flow.operator().describe()))) {
+            flow.violation("the mirror does not recover although nothing is broken: "
+                    + flow.operator().describe());
+        }
     }
 
-    private static boolean isSettled(JsonNode mirror) {
+    private boolean isSettled(JsonNode mirror) {
+        // A recovery point covers every matching topic, so there is none while one of them cannot be mirrored.
+        boolean incomplete = !flow.isReversed() && flow.applications().hasConflicts();
         return mirror.has("health")
-                && mirror.path("findings").findValuesAsText("code").stream().noneMatch(TRANSIENT::contains);
+                && mirror.path("findings").findValuesAsText("code").stream()
+                        .filter(code -> !(incomplete && code.equals("NO_RECOVERY_POINT")))
+                        .noneMatch(TRANSIENT::contains);
     }
 
     /** A record that the ledger has dropped since the argument was read may have been compacted. */

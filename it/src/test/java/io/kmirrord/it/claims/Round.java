@@ -117,7 +117,9 @@ final class Round implements AutoCloseable {
         Observer destination = flow.destination();
         String topic = destination.local(deleted);
         // No discovery that saw the topic on the source is running after this.
-        Patience.until(Patience.RECOVERY, () -> flow.operator().run("sync").exitCode() == 0);
+        if (!Patience.until(Patience.RECOVERY, () -> flow.operator().run("sync").exitCode() == 0)) {
+            flow.violation("sync keeps failing after the deletion of " + deleted);
+        }
         if (Operator.elements(flow.operator().describe().path("topics")).stream()
                 .anyMatch(described -> Flow.replicates(described, topic))) {
             flow.operator().run("stop", "--topics", topic, "--yes", "--timeout", "3m");
