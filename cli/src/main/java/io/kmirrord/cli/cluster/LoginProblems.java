@@ -3,6 +3,7 @@ package io.kmirrord.cli.cluster;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.statetopic.kafka.Problems;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
@@ -18,6 +19,9 @@ final class LoginProblems {
             return CliError.LOGIN_REFUSED.withRemedy(remedyOfTls(why), "TLS: " + why);
         }
         var why = String.valueOf(refused.getMessage());
+        if (Problems.isConnectionLimit(refused)) {
+            return CliError.UNREACHABLE.withRemedy("retry: the cluster limits the rate of new connections", why);
+        }
         if (refused instanceof UnsupportedSaslMechanismException) {
             return CliError.LOGIN_REFUSED.withRemedy("correct sasl.mechanism in --command-config", why);
         }

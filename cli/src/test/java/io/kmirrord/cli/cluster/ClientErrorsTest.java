@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
+import io.kmirrord.statetopic.kafka.Problems;
 import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -49,6 +51,15 @@ final class ClientErrorsTest {
         assertThat(errorOf(new StateTopicException(Reason.UNREACHABLE, "", new ConfigException("no"))))
                 .isEqualTo(CliError.BAD_CLIENT_CONFIG);
         assertThat(ClientErrors.of(new ArithmeticException("a bug"))).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void aConnectionRateLimitIsNotARejectedPassword() {
+        SaslAuthenticationException limit = new SaslAuthenticationException("[4c1f]: Too many connects");
+        assertThat(errorOf(limit)).isEqualTo(CliError.UNREACHABLE);
+        StateTopicException reading = Problems.of(limit, "reading", StateTopicConfig.of("a:1"));
+        assertThat(reading.reason()).isEqualTo(Reason.UNREACHABLE);
+        assertThat(errorOf(reading)).isEqualTo(CliError.UNREACHABLE);
     }
 
     @Test

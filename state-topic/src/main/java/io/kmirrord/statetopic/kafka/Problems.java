@@ -38,14 +38,13 @@ public final class Problems {
                     what + ": " + text(cause) + " " + Login.principal(config.clientProperties()) + " needs " + right,
                     cause);
         }
+        if (isConnectionLimit(cause)) {
+            return new StateTopicException(
+                    Reason.UNREACHABLE,
+                    what + ": " + text(cause) + ". The cluster limits the rate of new connections; retry",
+                    cause);
+        }
         if (cause instanceof AuthenticationException) {
-            // Amazon MSK reports its connection rate limit as an authentication failure.
-            if (text(cause).contains("Too many connects")) {
-                return new StateTopicException(
-                        Reason.UNREACHABLE,
-                        what + ": " + text(cause) + ". The cluster limits the rate of new connections; retry",
-                        cause);
-            }
             return new StateTopicException(
                     Reason.LOGIN_REFUSED,
                     what + ": " + text(cause) + ". Check the security settings of the client, which has "
@@ -60,6 +59,11 @@ public final class Problems {
                                         + " client to connect"
                                 : "See the brokers' logs"),
                 cause);
+    }
+
+    /** Returns whether an error is Amazon MSK's connection rate limit, which it reports as an authentication failure. */
+    public static boolean isConnectionLimit(Throwable cause) {
+        return cause instanceof AuthenticationException && text(cause).contains("Too many connects");
     }
 
     private static boolean isSilence(Throwable cause) {

@@ -33,6 +33,13 @@ public final class UnreadTexts {
         if (problem instanceof AuthorizationException) {
             return new Unread(subject, side, where + Problems.text(problem), grant(subject, side));
         }
+        if (Problems.isConnectionLimit(problem)) {
+            return new Unread(
+                    subject,
+                    side,
+                    where + Problems.text(problem),
+                    "retry: that cluster limits the rate of new connections");
+        }
         if (problem instanceof AuthenticationException) {
             return new Unread(
                     subject, side, where + Problems.text(problem), "correct the credentials of " + principal(side));
