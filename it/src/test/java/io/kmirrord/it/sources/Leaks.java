@@ -4,13 +4,10 @@ package io.kmirrord.it.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.it.fixture.Console;
+import io.kmirrord.it.fixture.DaemonPages;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +35,9 @@ record Leaks(MirrorFixture fixture, List<String> secrets) {
         texts.put("state topic", Files.readString(export));
         for (DaemonProcess daemon : fixture.daemons().byNode().values()) {
             texts.put("log of " + daemon.name(), Files.readString(daemon.logFile()));
-            texts.put("metrics of " + daemon.name(), metrics(daemon));
+            for (String path : List.of("/metrics", "/healthz", "/readyz")) {
+                texts.put(path + " of " + daemon.name(), DaemonPages.read(daemon, path));
+            }
             Path process = Path.of("/proc", String.valueOf(daemon.process().pid()));
             texts.put(
                     "ps of " + daemon.name(),
@@ -55,13 +54,6 @@ record Leaks(MirrorFixture fixture, List<String> secrets) {
         for (String secret : secrets) {
             texts.forEach((where, text) -> assertThat(text).as(where).doesNotContain(secret));
         }
-    }
-
-    private static String metrics(DaemonProcess daemon) throws IOException, InterruptedException {
-        URI uri = URI.create("http://" + daemon.httpAddress().orElseThrow() + "/metrics");
-        return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
-                .body();
     }
 
     private static void files(Path folder, Map<String, String> texts) throws IOException {
