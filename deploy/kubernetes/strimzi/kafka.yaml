@@ -15,7 +15,7 @@ spec:
     config:
       default.replication.factor: 3
       min.insync.replicas: 2
-    # A KafkaNodePool that has a template ignores all of this one.
+    # A KafkaNodePool's own template.pod or template.kafkaContainer replaces the one below; Strimzi does not merge them.
     template:
       pod:
         metadata:

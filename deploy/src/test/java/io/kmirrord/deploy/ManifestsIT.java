@@ -211,6 +211,15 @@ final class ManifestsIT {
                 .doesNotContain("networkpolicy");
         assertThat(kubectl.output("apply", "--validate=strict", "-f", Kubectl.STRIMZI + "/metrics-policy.yaml"))
                 .contains("/kmirrord-metrics created");
+
+        assertThat(patch("kafkanodepool/nodes", "Node pools")).contains("patched");
+        assertThat(patch("kafka/east", "ACLs")).contains("patched");
+    }
+
+    /** Merges an example of the guide into a resource. The server warns of unknown fields. */
+    private static String patch(String resource, String heading) throws IOException, InterruptedException {
+        return kubectl.output(
+                "patch", resource, "--type=merge", "--warnings-as-errors", "--patch=" + Strimzi.documented(heading));
     }
 
     @Test

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;
@@ -36,14 +35,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -130,12 +122,10 @@ final class PodsIT {
     @Test
     void aStrimziNodeWithTheDaemonInItsContainer() throws Exception {
         List<JsonNode> rendered = Kubectl.render(Kubectl.STRIMZI);
-        JsonNode kafka = Kubectl.find(rendered, "Kafka", "east").at("/spec/kafka");
-        ImageTree image = ImageTree.kafka(
-                        dir.resolve("image"),
-                        KafkaVersion.parse(kafka.get("version").asText()))
-                .with("strimzi");
-        Pod broker = node("broker", strimziPod(kafka), rendered);
+        JsonNode kafka = Kubectl.find(rendered, "Kafka", "east");
+        JsonNode pod = Strimzi.pod(kafka, Strimzi.documented("Node pools"));
+        ImageTree image = strimziImage(kafka);
+        Pod broker = node("broker", pod, rendered);
         broker.configMap(
                 "kmirrord",
                 Map.of(
@@ -152,8 +142,7 @@ final class PodsIT {
                                 .trustPem()),
                         "ca-2026-01-01T00-00-00Z.crt",
                         Files.readString(authority.trustPem())));
-        SupervisedProcess controller =
-                node("controller", strimziPod(kafka), rendered).start("kafka", image);
+        SupervisedProcess controller = node("controller", pod, rendered).start("kafka", image);
         SupervisedProcess container = broker.start("kafka", image);
         createUser(Kubectl.find(rendered, "KafkaUser", "kmirrord"), broker);
 
@@ -175,45 +164,31 @@ final class PodsIT {
         controller.kill();
     }
 
-    /** What Strimzi's operator derives from the template. The uid is arbitrary, as on OpenShift. */
-    private static JsonNode strimziPod(JsonNode kafka) throws IOException {
-        ObjectNode pod = (ObjectNode) Kubectl.YAML.readTree("""
-                securityContext: {runAsUser: 23456, runAsGroup: 0, fsGroup: 0}
-                volumes: [{name: config, configMap: {name: server}}]
-                containers:
-                  - name: kafka
-                    command: [/opt/kafka/kafka_run.sh]
-                    volumeMounts:
-                      - {name: data, mountPath: /var/lib/kafka/data-0}
-                      - {name: config, mountPath: /opt/kafka/custom-config}
-                      - {name: tmp, mountPath: /tmp}
-                """);
-        kafka.at("/template/pod/volumes").forEach(pod.withArray("/volumes")::add);
-        kafka.at("/template/kafkaContainer/volumeMounts").forEach(pod.withArray("/containers/0/volumeMounts")::add);
-        return pod;
+    /** The pool's property replaces all mounts. The node must still start, enforce fences and name the missing file. */
+    @Test
+    void aPoolWithItsOwnKafkaContainerLosesTheSettingsOfTheBridge() throws Exception {
+        List<JsonNode> rendered = Kubectl.render(Kubectl.STRIMZI);
+        JsonNode kafka = Kubectl.find(rendered, "Kafka", "east");
+        JsonNode pool = Kubectl.YAML.readTree("spec: {template: {kafkaContainer: {env: [{name: TZ, value: UTC}]}}}");
+        SupervisedProcess controller =
+                node("controller", Strimzi.pod(kafka, pool), rendered).start("kafka", strimziImage(kafka));
+        eventually(() -> assertThat(controller.logFile())
+                .content()
+                .contains("/mnt/kmirrord/bridge/bridge.properties", "the fences remain in force")
+                .contains("Performing controller activation"));
+        controller.kill();
+    }
+
+    private ImageTree strimziImage(JsonNode kafka) throws Exception {
+        KafkaVersion version =
+                KafkaVersion.parse(kafka.at("/spec/kafka/version").asText());
+        return ImageTree.kafka(dir.resolve("image"), version).with("strimzi");
     }
 
     /** What Strimzi's User Operator does once the brokers run. */
     private void createUser(JsonNode user, Pod broker) throws Exception {
-        List<AclBinding> acls = new ArrayList<>();
-        for (JsonNode acl : user.at("/spec/authorization/acls")) {
-            ResourcePattern resource = new ResourcePattern(
-                    ResourceType.fromString(acl.at("/resource/type").asText().replace("Id", "_id")),
-                    acl.at("/resource/name").asText("kafka-cluster"),
-                    acl.at("/resource/patternType").asText().equals("prefix")
-                            ? PatternType.PREFIXED
-                            : PatternType.LITERAL);
-            acl.get("operations")
-                    .forEach(operation -> acls.add(new AclBinding(
-                            resource,
-                            new AccessControlEntry(
-                                    "User:kmirrord",
-                                    "*",
-                                    AclOperation.fromString(operation.asText().replace("Configs", "_configs")),
-                                    AclPermissionType.ALLOW))));
-        }
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", plain, "default.api.timeout.ms", 180_000))) {
-            admin.createAcls(acls).all().get();
+            admin.createAcls(Strimzi.acls(user)).all().get();
             admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                             "kmirrord", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), "secret")))
                     .all()
