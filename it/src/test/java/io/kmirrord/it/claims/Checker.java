@@ -203,12 +203,16 @@ record Checker(Flow flow) {
     }
 
     private boolean isSettled(JsonNode mirror) {
-        // A recovery point covers every matching topic, so there is none while one of them cannot be mirrored.
-        boolean incomplete = !flow.isReversed() && flow.applications().hasConflicts();
         return mirror.has("health")
                 && mirror.path("findings").findValuesAsText("code").stream()
-                        .filter(code -> !(incomplete && code.equals("NO_RECOVERY_POINT")))
+                        .filter(code -> !(code.equals("NO_RECOVERY_POINT") && applicationsCanBlockJournal()))
                         .noneMatch(TRANSIENT::contains);
+    }
+
+    /** A recording needs every matching topic, and starts only after the transactions that were open before it have ended. */
+    private boolean applicationsCanBlockJournal() {
+        return (!flow.isReversed() && flow.applications().hasConflicts())
+                || flow.writers().hasOpenTransaction();
     }
 
     /** A record that the ledger has dropped since the argument was read may have been compacted. */

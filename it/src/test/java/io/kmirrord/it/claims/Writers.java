@@ -97,6 +97,10 @@ final class Writers implements AutoCloseable {
         uncommitted.addAll(send(transactional, partition, 20, Duration.ZERO));
     }
 
+    boolean hasOpenTransaction() {
+        return !uncommitted.isEmpty();
+    }
+
     void endTransaction(boolean commit) {
         if (transactional == null || uncommitted.isEmpty()) {
             return;
