@@ -18,7 +18,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** What the operators of Strimzi 1.2.0 derive from its resources. They are not on Maven Central, so tests cannot run them. */
+/** A model of the operators of Strimzi 1.2.0, which are not on Maven Central, so tests cannot run them. */
 final class Strimzi {
     private static final Pattern YAML_BLOCK = Pattern.compile("(?ms)^```yaml$(.*?)^```$");
 
