@@ -55,7 +55,8 @@ record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links
         return builder.brokers(brokers)
                 .property("default.replication.factor", Integer.toString(brokers))
                 .property("log.initial.task.delay.ms", "500")
-                // After so short a delay, a restarted broker can apply retention before it has the scenario's dynamic default.
+                // After so short a delay, a restarted broker can apply retention before it has the scenario's dynamic
+                // default.
                 .property("log.retention.ms", "-1")
                 .property("log.retention.check.interval.ms", "1000")
                 .property("log.cleaner.backoff.ms", "1000")
