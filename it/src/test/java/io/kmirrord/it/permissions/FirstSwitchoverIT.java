@@ -21,6 +21,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -53,16 +55,7 @@ final class FirstSwitchoverIT {
                 CLUSTERS,
                 "west",
                 AclTable.authorized(listeners.addTo(KafkaCluster.builder())).property("super.users", Right.ANONYMOUS),
-                Map.of(
-                        "bootstrap.servers",
-                        listeners.address(Listener.SASL),
-                        "kafka.security.protocol",
-                        "SASL_PLAINTEXT",
-                        "kafka.sasl.mechanism",
-                        "PLAIN",
-                        "kafka.sasl.jaas.config",
-                        "org.apache.kafka.common.security.plain.PlainLoginModule required username=\""
-                                + SecuredListeners.USER + "\" password=\"" + SecuredListeners.PASSWORD + "\";")));
+                daemonSettings(listeners)));
         Site east = CLUSTERS.manage(Site.start(CLUSTERS, "east", KafkaCluster.builder()));
         String westServers = west.cluster().bootstrapServers();
         String eastServers = east.cluster().bootstrapServers();
@@ -75,6 +68,15 @@ final class FirstSwitchoverIT {
         Records.write(west.cluster(), TOPIC, 1, 100);
         run(ExitCode.OK, "create west --source west --topics " + TOPIC);
         run(ExitCode.OK, "start west");
+    }
+
+    private static Map<String, String> daemonSettings(SecuredListeners listeners) {
+        Map<String, Object> client = listeners.client(Listener.SASL, "PLAIN");
+        Map<String, String> settings = new HashMap<>(Map.of("bootstrap.servers", listeners.address(Listener.SASL)));
+        for (String key : List.of("security.protocol", "sasl.mechanism", "sasl.jaas.config")) {
+            settings.put("kafka." + key, String.valueOf(client.get(key)));
+        }
+        return settings;
     }
 
     private static Console run(int exitCode, String line) {
