@@ -262,10 +262,12 @@ public record ReverseMirror(
                         .filter(direction.active().existing()::containsKey)
                         .isEmpty())
                 .collect(Collectors.toSet());
-        existing.ifPresent(mirror -> absent.removeAll(mirror.topics().keySet()));
         List<String> converted = converted(forward, forward.definition().excludes());
         List<String> inherited = originals(converted, forward, existing, RecordValue.Mirror::excludes).stream()
-                .filter(text -> existing.isEmpty() || !absent.contains(text))
+                // Only the operator excludes a topic of the pair itself.
+                .filter(text -> existing.isEmpty()
+                        || !absent.contains(text)
+                        || existing.get().topics().containsKey(text))
                 .toList();
         TopicPatterns excluded = Patterns.parse(inherited);
         Stream<String> foreign = Stream.concat(

@@ -25,6 +25,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reverses mirrors between two state topics in memory, whose coordinator follows the rules of a start. */
 final class RoundTripTest {
@@ -88,6 +90,7 @@ final class RoundTripTest {
             view.apply(new StateRecord(new RecordKey.Mirror(mirror, view.revision(mirror) + 1, "start"), after));
             TopicPatterns excluded = Patterns.parse(after.excludes());
             topics.stream()
+                    .filter(topic -> !source.deleted.contains(source.prefix + topic))
                     .filter(topic -> includes.matches(prefix + topic) && !excluded.matches(prefix + topic))
                     .forEach(topic -> desire(mirror, topic, Desired.MIRRORING));
         }
@@ -194,6 +197,38 @@ final class RoundTripTest {
         west.deleted.add("a-2");
         reverse(east, "west", west, "a-1");
         assertThat(west.definition("east").started()).containsExactly("a-.*");
+    }
+
+    private void retire(Cluster destination, String mirror, String topic) {
+        destination.desire(mirror, topic, Desired.STOPPED);
+        Stream.of(west, east).forEach(cluster -> cluster.deleted.add(cluster.prefix + topic));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "west."})
+    void aTopicThatWasDeletedBeforeTheRoundTripIsNotExcludedAfterIt(String prefix) {
+        topics.addAll(List.of("a-1", "a-2"));
+        east.prefix = prefix;
+        east.create("west", west, prefix.isEmpty() ? Map.of() : Map.of("topic.prefix", prefix), ".*");
+        retire(east, "west", "a-2");
+        List<Object> before = east.content("west");
+        reverse(east, "west", west, "a-1");
+        reverse(west, "east", east, "a-1");
+        assertThat(east.content("west")).isEqualTo(before);
+    }
+
+    @Test
+    void aTopicThatOnlyTheReverseMirrorHadIsNotExcludedByTheNextRoundTrip() {
+        topics.add("a-1");
+        east.create("west", west, Map.of(), "a-.*");
+        reverse(east, "west", west, "a-1");
+        topics.add("a-2");
+        retire(west, "east", "a-2");
+        List<Object> before = List.of(east.content("west"), west.content("east"));
+        reverse(west, "east", east, "a-1");
+        reverse(east, "west", west, "a-1");
+        reverse(west, "east", east, "a-1");
+        assertThat(List.of(east.content("west"), west.content("east"))).isEqualTo(before);
     }
 
     @Test
