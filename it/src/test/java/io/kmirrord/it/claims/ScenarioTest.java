@@ -155,6 +155,12 @@ final class ScenarioTest {
         cases.put("a restore during a pause", scenario -> restores(scenario, Meanwhile.PAUSED, true));
         cases.put("a restore with other batch boundaries", scenario -> restores(scenario, Meanwhile.CUT_OFF, false));
         cases.put(
+                "a restore of several brokers, whose elections can end in a lower leader epoch",
+                scenario -> scenario.layout().westBrokers > 1 && succeeds(scenario, Action.FOLLOW_ADVICE));
+        cases.put(
+                "a deleted topic there and back",
+                scenario -> switches(scenario, SWITCH_BACK) && has(scenario, Action.DELETE_TOPIC));
+        cases.put(
                 "several mirrors there and back",
                 scenario ->
                         switches(scenario, SWITCH_BACK) && scenario.mirrors().size() > 1);
