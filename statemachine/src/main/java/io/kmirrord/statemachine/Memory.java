@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param anchor of the last restart of the log, in this generation or an earlier one
  * @param reversedStart the higher log start offset of both clusters when this cluster became the mirror of its former mirror; 0 if
  *     it never did. A difference of the log start offsets below it is no deletion that the mirror has to follow, and no loss
+ * @param highestSourceEpoch the highest SLE under which this generation could replicate, -1 if not known. A restore can lower the
+ *     SLE, and batches up to this epoch are still no foreign writes (hazards.md#restored-source)
  */
 public record Memory(
         Touch touch,
@@ -47,7 +49,8 @@ public record Memory(
         long chosenStart,
         long firstOffset,
         Anchor anchor,
-        long reversedStart) {
+        long reversedStart,
+        int highestSourceEpoch) {
 
     /** Instead of a time: keys were deleted at the source that may live on in this copy, which has to begin anew. */
     static final long BEGINS_ANEW = -1;
@@ -58,7 +61,23 @@ public record Memory(
     /** Memory of a generation that begins. */
     public static Memory beginning(@Nullable Position lastStop) {
         return new Memory(
-                Touch.UNTOUCHED, null, lastStop, null, 0, 0, -1, Gaps.NONE, -1, Cuts.NONE, 0, 0, 0, 0, Anchor.NONE, 0);
+                Touch.UNTOUCHED,
+                null,
+                lastStop,
+                null,
+                0,
+                0,
+                -1,
+                Gaps.NONE,
+                -1,
+                Cuts.NONE,
+                0,
+                0,
+                0,
+                0,
+                Anchor.NONE,
+                0,
+                -1);
     }
 
     boolean claimsCopy() {
@@ -151,6 +170,13 @@ public record Memory(
         return with(copy -> copy.reversedStart = offset);
     }
 
+    /** Ignores an SLE that is not below the DLE: no batch of it can be appended, and a client's write can have that epoch. */
+    Memory withSourceEpoch(int sourceLeaderEpoch, int dle) {
+        return sourceLeaderEpoch > highestSourceEpoch && sourceLeaderEpoch < dle
+                ? with(copy -> copy.highestSourceEpoch = sourceLeaderEpoch)
+                : this;
+    }
+
     Memory withAnchor(Anchor now) {
         return with(copy -> copy.anchor = now);
     }
@@ -174,7 +200,8 @@ public record Memory(
                 copy.chosenStart,
                 copy.firstOffset,
                 copy.anchor,
-                copy.reversedStart);
+                copy.reversedStart,
+                copy.highestSourceEpoch);
     }
 
     /** The components that change within a generation, as they are before a change. */
@@ -194,5 +221,6 @@ public record Memory(
         private long firstOffset = Memory.this.firstOffset;
         private Anchor anchor = Memory.this.anchor;
         private long reversedStart = Memory.this.reversedStart;
+        private int highestSourceEpoch = Memory.this.highestSourceEpoch;
     }
 }

@@ -5,6 +5,8 @@ import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.decision.EpochLimitException;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Handles events in MIRRORING, while the copy fetches and appends. */
 record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCells {
@@ -51,15 +53,23 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
         if (EpochBlocks.mustRaise(core.leaderEpoch(), sourceLeaderEpoch)) {
             return Entry.epochFencing(core, sourceLeaderEpoch, now, "SLE " + sourceLeaderEpoch + " reached the DLE");
         }
-        if (!EpochBlocks.shouldRaise(core.leaderEpoch(), sourceLeaderEpoch)) {
-            return Step.ignore(state, "the DLE is high enough");
+        Memory memory = core.memory().withSourceEpoch(sourceLeaderEpoch, core.leaderEpoch());
+        PartitionState.Mirroring next = state.with(core.withMemory(memory));
+        List<Effect> effects = new ArrayList<>();
+        if (EpochBlocks.shouldRaise(core.leaderEpoch(), sourceLeaderEpoch)) {
+            try {
+                int target = EpochBlocks.nextRaise(core.leaderEpoch(), sourceLeaderEpoch);
+                effects.add(new Effect.RaiseEpoch(core.effectId(), target));
+            } catch (EpochLimitException e) {
+                return Entry.failed(next, Entry.epochLimit(e), now);
+            }
         }
-        try {
-            int target = EpochBlocks.nextRaise(core.leaderEpoch(), sourceLeaderEpoch);
-            return Step.move(state, "raised ahead", new Effect.RaiseEpoch(core.effectId(), target));
-        } catch (EpochLimitException e) {
-            return Entry.failed(state, Entry.epochLimit(e), now);
+        if (!memory.equals(core.memory())) {
+            effects.add(Entry.persist(next, now));
         }
+        return effects.isEmpty()
+                ? Step.ignore(state, "the DLE is high enough")
+                : new Step(next, effects, Step.Outcome.MOVE, "the SLE is " + sourceLeaderEpoch);
     }
 
     @Override

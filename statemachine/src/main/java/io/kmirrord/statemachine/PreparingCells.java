@@ -131,11 +131,11 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
 
     @Override
     public Step aligned(Core core, Base base) {
-        Memory memory = core.memory();
+        int sle = base.sourceLeaderEpoch();
+        Memory memory = core.memory().withSourceEpoch(sle, core.leaderEpoch());
         PlannedCut cut = memory.plannedCut();
         boolean begins = memory.contactMs() == 0 || memory.beginsAnew() || (cut != null && cut.restart());
-        Core seen = begins ? core.withMemory(memory.withContactMs(-now.epochMs())) : core;
-        int sle = base.sourceLeaderEpoch();
+        Core seen = core.withMemory(begins ? memory.withContactMs(-now.epochMs()) : memory);
         if (!EpochBlocks.mustRaise(core.leaderEpoch(), sle)) {
             return Entry.mirroring(seen, now, "the log is a prefix of the source's");
         }

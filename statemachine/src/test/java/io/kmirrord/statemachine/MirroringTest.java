@@ -46,7 +46,8 @@ final class MirroringTest {
     void anEpochThatComesNearIsRaisedWhileDataFlows() {
         Walk walk = Walk.mirroring().result(id -> new Event.SourceEpochSeen(id, 17));
         assertThat(walk.state()).isInstanceOf(Mirroring.class);
-        assertThat(walk.last().effects()).containsExactly(new Effect.RaiseEpoch(walk.id(), 27));
+        assertThat(walk.last().effects()).hasSize(2).startsWith(new Effect.RaiseEpoch(walk.id(), 27));
+        assertThat(walk.last().effects().get(1)).isInstanceOf(Effect.PersistState.class);
         walk.result(id -> new Event.SourceEpochSeen(id, 16));
         assertThat(walk.last().effects()).isEmpty();
     }

@@ -65,6 +65,38 @@ final class RestoredSourceTest {
         assertThat(walk.tail(Tail.EQUAL).state().name()).isEqualTo(StateName.MIRRORING);
     }
 
+    private static int recordedSourceEpoch(Walk walk) {
+        return ((Effect.PersistState) walk.last().effects().get(0))
+                .recorded()
+                .memory()
+                .highestSourceEpoch();
+    }
+
+    @Test
+    void theHighestReplicableSourceEpochIsRecordedOnce() {
+        Walk walk = Walk.mirroring();
+        assertThat(recordedSourceEpoch(walk)).isEqualTo(5);
+        assertThat(recordedSourceEpoch(walk.result(id -> new Event.SourceEpochSeen(id, 7))))
+                .isEqualTo(7);
+        assertThat(walk.result(id -> new Event.SourceEpochSeen(id, 7)).last().effects())
+                .isEmpty();
+        assertThat(walk.result(id -> new Event.SourceEpochSeen(id, 4)).last().effects())
+                .isEmpty();
+        assertThat(recordedSourceEpoch(walk.result(id -> new Event.SourceEpochSeen(id, 20))))
+                .as("a client's write can have the DLE")
+                .isEqualTo(7);
+    }
+
+    @Test
+    void aRecoveryTruncatesAnEpochThatTheSourceHasNotReachedAgain() {
+        Walk walk = diverged(Walk.withUncleanSupport())
+                .described(log(200, new EpochStart(5, 0), new EpochStart(7, 120)))
+                .result(id -> new Event.EpochAnswered(id, -1, -1))
+                .result(id -> new Event.EpochAnswered(id, 5, 300))
+                .tail(Tail.EQUAL);
+        requireTruncatedTo120(walk, SalvageReason.ULE_RECOVERY);
+    }
+
     @Test
     void theLimitsApplyToTheWholeTruncation() {
         Walk walk = recovering(190).differsFrom(50).result(id -> new Event.CutMeasured(id, 500, 5));

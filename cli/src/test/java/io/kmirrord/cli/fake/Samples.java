@@ -115,7 +115,8 @@ public final class Samples {
                 0,
                 0,
                 Anchor.NONE,
-                0);
+                0,
+                -1);
         return record(mirror, topic, partition, recorded(StateName.MIRRORING, generation, 30, memory, null, 0, -1));
     }
 

@@ -9,13 +9,13 @@ import io.kmirrord.daemon.replication.MirrorCopies;
 import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.PartitionFailures;
-import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Core;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.LongPause;
 import io.kmirrord.statemachine.Machine;
+import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Now;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.Settings;
@@ -203,12 +203,7 @@ final class PartitionActor {
                 return Optional.empty();
             }
             EffectId id = start.id();
-            String cluster = state instanceof PartitionState.Led led
-                    ? led.core().memory().sourceClusterId()
-                    : null;
-            Anchor anchor = state instanceof PartitionState.Led led
-                    ? led.core().memory().anchor()
-                    : Anchor.NONE;
+            Memory memory = state instanceof PartitionState.Led led ? led.core().memory() : Memory.beginning(null);
             reportedMs = 0;
             copy = all.start(
                     new CopyRunner.Target(
@@ -216,8 +211,9 @@ final class PartitionActor {
                             partition.bridgeId(),
                             partition.topic(),
                             id.leaderEpoch(),
-                            cluster,
-                            anchor),
+                            memory.sourceClusterId(),
+                            memory.anchor(),
+                            memory.highestSourceEpoch()),
                     this::tombstonesMayBeGone,
                     report -> reported(start, report));
             return Optional.empty();

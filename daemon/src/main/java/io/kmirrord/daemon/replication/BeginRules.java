@@ -21,7 +21,7 @@ final class BeginRules {
     CopyStep step(Beginning state, CopyEvent.Outcome outcome, RandomGenerator random) {
         Head head = state.head();
         if (outcome instanceof CopyEvent.Begun begun && state.stage() == Stage.BEGIN) {
-            return begun(head, begun);
+            return begun(head, begun, random);
         }
         if (outcome instanceof CopyEvent.TailChecked tail && state.stage() == Stage.TAIL) {
             return tailChecked(state, tail);
@@ -41,16 +41,23 @@ final class BeginRules {
         return CopyStep.stay(state);
     }
 
-    private static CopyStep begun(Head head, CopyEvent.Begun begun) {
+    private CopyStep begun(Head head, CopyEvent.Begun begun, RandomGenerator random) {
         LogEnd log =
                 new LogEnd(begun.token(), begun.logStart(), begun.logEnd(), begun.highWatermark(), begun.lastEpoch());
         int epoch = log.lastEpoch() < 0 ? begun.anchorEpoch() : log.lastEpoch();
         if (epoch < 0) {
             return mirror(head, log);
         }
+        int sourceEpoch = head.source().epoch();
+        if (epoch > sourceEpoch && recovery.retriesDoubt(head)) {
+            // Either the source was restored, or our metadata is older than that of the former leader's daemon.
+            String what = "the source is at leader epoch " + sourceEpoch + ", below its earlier epoch " + epoch;
+            return recovery.doubt(head, FailureCode.SOURCE_DIVERGED, what, random);
+        }
+        // Kafka returns no end offset for an epoch above its latest, which would look like a log without a common part.
         return CopyStep.stay(
                 new Beginning(head, Stage.TAIL, log),
-                new CopyEffect.CheckTail(head.attempt(), head.source().epoch(), epoch, log.end()));
+                new CopyEffect.CheckTail(head.attempt(), sourceEpoch, Math.min(epoch, sourceEpoch), log.end()));
     }
 
     private static CopyStep mirror(Head head, LogEnd log) {

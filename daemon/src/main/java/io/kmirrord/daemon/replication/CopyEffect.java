@@ -6,7 +6,11 @@ import io.kmirrord.daemon.source.SourceLeader;
 /** Effect that a step requests. Each outcome comes back as an {@link CopyEvent.Outcome} of the same attempt. */
 public sealed interface CopyEffect {
 
-    /** Opens the leadership. Outcome: Begun, Refused, Unanswered. */
+    /**
+     * Opens the leadership. Outcome: Begun, Refused, Unanswered.
+     *
+     * @param sourceLeaderEpoch the highest that the source has reported, which after a restore is not its present one
+     */
     record Begin(long attempt, int leaderEpoch, int sourceLeaderEpoch) implements CopyEffect {}
 
     /**

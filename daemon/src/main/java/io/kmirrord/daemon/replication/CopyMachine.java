@@ -106,7 +106,7 @@ public final class CopyMachine {
         return CopyStep.move(
                 new Beginning(head, Stage.BEGIN, LogEnd.UNREAD),
                 why,
-                new CopyEffect.Begin(head.attempt(), head.leaderEpoch(), source.epoch()));
+                new CopyEffect.Begin(head.attempt(), head.leaderEpoch(), head.highestSourceEpoch()));
     }
 
     private static String change(SourceStatus now) {

@@ -48,6 +48,7 @@ public final class CopyRunner {
      * Partition to copy.
      *
      * @param sourceClusterId that this generation copied from, null if from none yet
+     * @param highestSourceEpoch under which this generation could append so far, -1 if not known
      */
     public record Target(
             MirrorRef ref,
@@ -55,7 +56,8 @@ public final class CopyRunner {
             String topic,
             int leaderEpoch,
             @Nullable String sourceClusterId,
-            Anchor anchor) {}
+            Anchor anchor,
+            int highestSourceEpoch) {}
 
     CopyRunner(
             Target target,
@@ -70,7 +72,7 @@ public final class CopyRunner {
         this.copies = copies;
         this.tombstonesMayBeGone = tombstonesMayBeGone;
         this.listener = listener;
-        state = CopyState.initial(target.leaderEpoch());
+        state = CopyState.initial(target.leaderEpoch(), target.highestSourceEpoch());
     }
 
     Target target() {

@@ -15,37 +15,43 @@ public sealed interface CopyState {
      * Returns the initial state of a copy.
      *
      * @param leaderEpoch DLE of the leadership that it runs under; it never outlives that
+     * @param highestSourceEpoch under which earlier copies of this generation could append, -1 if not known
      */
-    static CopyState initial(int leaderEpoch) {
-        return new Waiting(new Head(leaderEpoch, SourceStatus.NONE, 0, 0, 0));
+    static CopyState initial(int leaderEpoch, int highestSourceEpoch) {
+        return new Waiting(new Head(leaderEpoch, highestSourceEpoch, SourceStatus.NONE, 0, 0, 0));
     }
 
     /**
      * Fields of every state.
      *
+     * @param highestSourceEpoch the highest SLE below the DLE so far: a batch with a higher epoch is a foreign write
      * @param attempt identity of what is under way; only grows
      * @param failures of every kind, in a row, since the last append that succeeded
      * @param doubts those of them that are reported after some in a row
      */
-    record Head(int leaderEpoch, SourceStatus status, long attempt, int failures, int doubts) {
+    record Head(int leaderEpoch, int highestSourceEpoch, SourceStatus status, long attempt, int failures, int doubts) {
         Head next() {
-            return new Head(leaderEpoch, status, attempt + 1, failures, doubts);
+            return new Head(leaderEpoch, highestSourceEpoch, status, attempt + 1, failures, doubts);
         }
 
         Head failed() {
-            return new Head(leaderEpoch, status, attempt + 1, failures + 1, doubts);
+            return new Head(leaderEpoch, highestSourceEpoch, status, attempt + 1, failures + 1, doubts);
         }
 
         Head doubted() {
-            return new Head(leaderEpoch, status, attempt + 1, failures + 1, doubts + 1);
+            return new Head(leaderEpoch, highestSourceEpoch, status, attempt + 1, failures + 1, doubts + 1);
         }
 
         Head succeeded() {
-            return failures == 0 ? this : new Head(leaderEpoch, status, attempt, 0, 0);
+            return failures == 0 ? this : new Head(leaderEpoch, highestSourceEpoch, status, attempt, 0, 0);
         }
 
         Head with(SourceStatus sourceStatus) {
-            return new Head(leaderEpoch, sourceStatus, attempt, failures, doubts);
+            SourceLeader source = sourceStatus.source();
+            int highest = source != null && source.epoch() < leaderEpoch
+                    ? Math.max(highestSourceEpoch, source.epoch())
+                    : highestSourceEpoch;
+            return new Head(leaderEpoch, highest, sourceStatus, attempt, failures, doubts);
         }
 
         /** The leader at the source; only states that need one are built while there is one. */

@@ -47,6 +47,11 @@ final class Recovery {
         return react(Reaction.DOUBT, head, new Failure(code, what), random);
     }
 
+    /** Returns whether {@link #doubt} would retry. */
+    boolean retriesDoubt(Head head) {
+        return head.doubts() + 1 < limits.doubtfulAttempts();
+    }
+
     CopyStep fail(Head head, FailureCode code, String what) {
         return end(head, new CopyReport.Failed(new Failure(code, what)), what);
     }
@@ -62,8 +67,7 @@ final class Recovery {
                 new Beginning(head, Stage.BEGIN, LogEnd.UNREAD),
                 why,
                 new CopyEffect.StopFetch(),
-                new CopyEffect.Begin(
-                        head.attempt(), head.leaderEpoch(), head.source().epoch()));
+                new CopyEffect.Begin(head.attempt(), head.leaderEpoch(), head.highestSourceEpoch()));
     }
 
     private CopyStep react(Reaction reaction, Head head, Failure failure, RandomGenerator random) {

@@ -44,7 +44,8 @@ final class LogStartWatchTest {
                 0,
                 0,
                 Anchor.NONE,
-                0);
+                0,
+                -1);
         return watch.check(progress, sourceStart, memory, () -> 0, delayed(DAY), nowMs);
     }
 

@@ -133,7 +133,7 @@ abstract class CopyFixture {
 
     void led(TopicIdPartition partition, int epoch) {
         CopyRunner.Target target =
-                new CopyRunner.Target(new MirrorRef("m", 1), partition, "orders", epoch, "source", Anchor.NONE);
+                new CopyRunner.Target(new MirrorRef("m", 1), partition, "orders", epoch, "source", Anchor.NONE, -1);
         reports.put(partition, new CopyOnWriteArrayList<>());
         queue.post(() -> runners.put(
                 partition,

@@ -16,6 +16,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays events to a partition mirror and looks at state, effects and reason. */
 final class CopyMachineTest {
@@ -24,7 +26,7 @@ final class CopyMachineTest {
     private static final SourceLeader SOURCE = new SourceLeader(1, 5);
 
     private final CopyMachine machine = new CopyMachine(LIMITS);
-    private CopyState state = CopyState.initial(15);
+    private CopyState state = CopyState.initial(15, -1);
     private List<CopyEffect> effects = List.of();
     private @Nullable String reason;
 
@@ -351,6 +353,34 @@ final class CopyMachineTest {
         play(new CopyEvent.TimerFired(attempt()));
         refused(Operation.BEGIN, ErrorCode.FOREIGN_WRITE);
         assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSourceThatReturnsWithALowerEpochHasDiverged(boolean seenByAnEarlierCopy) {
+        if (seenByAnEarlierCopy) {
+            state = CopyState.initial(15, 5);
+        } else {
+            mirroring();
+        }
+        reportSource(new SourceLeader(1, 3));
+        for (int doubt = 1; doubt < LIMITS.doubtfulAttempts(); doubt++) {
+            assertThat(effects).contains(new CopyEffect.Begin(attempt(), 15, 5));
+            begun(0, 100, 100, 4);
+            assertThat(effects).as("the metadata may be stale").contains(new CopyEffect.RefreshSource());
+            play(new CopyEvent.TimerFired(attempt()));
+        }
+        begun(0, 100, 100, 4);
+        assertThat(effects).containsExactly(new CopyEffect.CheckTail(attempt(), 3, 3, 100));
+        play(new CopyEvent.TailChecked(attempt(), 3, 170, Tail.DIFFERENT, 60));
+        assertThat(((CopyReport.Diverged) reported()).divergence()).isEqualTo(Divergence.EPOCHS);
+    }
+
+    @Test
+    void aSourceEpochThatWasNeverReplicatedDoesNotHideAForeignWrite() {
+        reportSource(new SourceLeader(1, 15));
+        reportSource(SOURCE);
+        assertThat(effects).contains(new CopyEffect.Begin(attempt(), 15, 5));
     }
 
     @Test

@@ -256,7 +256,8 @@ final class MirrorCopiesTest extends CopyFixture {
     void aSourceThatAnswersAsAnotherClusterFailsAndTouchesNothing() {
         fill(P0, 0, 10, 3);
         view(ID, 3);
-        CopyRunner.Target target = new CopyRunner.Target(new MirrorRef("m", 1), P0, "orders", 13, "old", Anchor.NONE);
+        CopyRunner.Target target =
+                new CopyRunner.Target(new MirrorRef("m", 1), P0, "orders", 13, "old", Anchor.NONE, -1);
         reports.put(P0, new CopyOnWriteArrayList<>());
         queue.post(() -> copies.start(
                 target,

@@ -41,14 +41,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A source that is restored from a disk snapshot at offset 100 after 200 records were mirrored, and then gets 200 new records in the
- * same leader epoch. Each topic is a mirror of its own, and meets that restore in another state.
+ * same leader epoch. Each topic is a mirror of its own, and meets that restore in another state. The topics {@link #LOWER} lose a
+ * later epoch, which the source does not reach again.
  */
 @Tag("sources")
 final class RestoredSourceIT {
     private static final Duration SOON = Duration.ofMinutes(2);
-    private static final List<String> PAUSED = List.of("paused", "boundaries", "compacted", "back");
-    private static final List<String> TOPICS =
-            Stream.concat(PAUSED.stream(), Stream.of("running", "unreachable")).toList();
+    private static final List<String> LOWER = List.of("lower", "lower-paused");
+    private static final List<String> PAUSED = List.of("paused", "boundaries", "compacted", "back", "lower-paused");
+    private static final List<String> TOPICS = Stream.concat(
+                    PAUSED.stream(), Stream.of("running", "unreachable", "lower"))
+            .toList();
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -74,9 +77,13 @@ final class RestoredSourceIT {
         stopWest();
         copy(data, snapshot);
         startWest();
-        TOPICS.forEach(topic -> write(topic, 100, "old"));
+        TOPICS.stream().filter(topic -> !LOWER.contains(topic)).forEach(topic -> write(topic, 100, "old"));
+        stopWest();
+        startWest();
+        LOWER.forEach(topic -> write(topic, 100, "old"));
         TOPICS.forEach(topic -> mirror(topic).awaitMirrored(List.of(topic)));
         int lostEpoch = lastEpoch("paused");
+        assertThat(lastEpoch("lower")).isGreaterThan(lostEpoch);
         for (String topic : PAUSED) {
             mirror(topic).mirrors().request(topic, List.of(topic), Desired.PAUSED);
             mirror(topic).mirrors().awaitState(topic, topic, 1, StateName.PAUSED, SOON);
@@ -87,6 +94,7 @@ final class RestoredSourceIT {
         Files.move(data, data.resolveSibling("lost"));
         Files.move(snapshot, data);
         startWest();
+        sites.site("west").reopenMirrors();
         awaitFailed("running", FailureCode.SOURCE_DIVERGED);
         for (String topic : TOPICS) {
             int first = topic.equals("boundaries") ? 130 : 100;
@@ -211,6 +219,22 @@ final class RestoredSourceIT {
         link.heal();
         awaitFailed("unreachable", FailureCode.SOURCE_DIVERGED);
         followTheAdvice("unreachable");
+    }
+
+    @Test
+    void aLowerLeaderEpochIsADivergenceAndNoForeignWrite() {
+        awaitFailed("lower", FailureCode.SOURCE_DIVERGED);
+        followTheAdvice("lower");
+    }
+
+    @Test
+    void aLowerLeaderEpochIsRecognizedByDaemonsThatNeverSawTheHigherOne() {
+        for (int node = 1; node <= 2; node++) {
+            sites.site("east").daemons().beside(node).kill();
+            sites.site("east").daemons().beside(node).start();
+        }
+        resume("lower-paused");
+        followTheAdvice("lower-paused");
     }
 
     /** The leader cannot know how far the log cleaners of its followers are, so no truncation is safe. */

@@ -91,6 +91,7 @@ record RecordRules(long writtenMs) {
             Map.entry("leaderEpoch", EPOCH),
             Map.entry("sourceLeaderEpoch", EPOCH),
             Map.entry("highestEpoch", EPOCH),
+            Map.entry("highestSourceEpoch", EPOCH),
             Map.entry("nextEpoch", EPOCH),
             Map.entry("bytesPerSecond", number(1_000, MOST_LONG)),
             Map.entry("lme", EPOCH),

@@ -287,6 +287,7 @@ public final class StateCodec {
             memory.putIfAbsent("firstOffset", LongNode.valueOf(0));
             supply(memory, "anchor", Anchor.NONE);
             memory.putIfAbsent("reversedStart", LongNode.valueOf(0));
+            memory.putIfAbsent("highestSourceEpoch", IntNode.valueOf(-1));
         }
         for (String pass : List.of("last", "running")) {
             if (value.path(pass) instanceof ObjectNode compared) {

@@ -70,7 +70,8 @@ final class StateCodecTest {
                 55,
                 58,
                 new Anchor(70, 58, 6),
-                59);
+                59,
+                9);
         Recorded failed = new Recorded(
                 new EffectId(3, 12, 7),
                 StateName.FAILED,
