@@ -16,8 +16,11 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,8 +29,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -170,14 +178,7 @@ final class LossIT {
     @Test
     void aRolledBackPartitionIsLost() throws IOException {
         StateTopicConfig config = SHARED.config("rolled-back");
-        KafkaNode owner = SHARED.cluster().node(3);
-        SHARED.create(new NewTopic(
-                        config.stateTopic(),
-                        IntStream.range(0, 50).boxed().collect(Collectors.toMap(p -> p, p -> List.of(owner.id()))))
-                .configs(Map.of("cleanup.policy", "compact", "min.insync.replicas", "1")));
-        try (RawRecords raw = new RawRecords(config)) {
-            raw.writeMagic();
-        }
+        KafkaNode owner = createOnOneBroker(config);
         Reports reported = new Reports();
         try (StateTopic topic = get(StateClients.open(config, false));
                 StateWriter writer = StateClients.plainWriter(config, topic)) {
@@ -188,6 +189,72 @@ final class LossIT {
             owner.start();
             lost(topic, writer, reported, "records vanished", "partition " + config.stateTopic() + "-7");
         }
+    }
+
+    /** The only replica loses its unflushed tail, after the coordinator has completed both transactions. */
+    @Test
+    void aDaemonReadsPastTransactionsWhoseMarkersWereLost(@TempDir Path memory) throws Exception {
+        StateTopicConfig config = SHARED.config("markers");
+        KafkaNode owner = createOnOneBroker(config);
+        Map<Path, Long> withoutMarkers = new HashMap<>();
+        for (int partition : List.of(7, 8)) {
+            Path segment = owner.logDirs()
+                    .get(0)
+                    .resolve(config.stateTopic() + "-" + partition + "/" + "0".repeat(20) + ".log");
+            try (Producer<String, String> producer = transactional("markers-" + partition)) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>(config.stateTopic(), partition, "key", "value"))
+                        .get();
+                withoutMarkers.put(segment, Files.size(segment));
+                if (partition == 7) {
+                    producer.commitTransaction();
+                } else {
+                    producer.abortTransaction();
+                }
+            }
+            Waiting.until("the marker is written", () -> isCompleted("markers-" + partition));
+        }
+        owner.kill();
+        for (Map.Entry<Path, Long> segment : withoutMarkers.entrySet()) {
+            try (FileChannel file = FileChannel.open(segment.getKey(), StandardOpenOption.WRITE)) {
+                assertThat(file.size()).isGreaterThan(segment.getValue());
+                file.truncate(segment.getValue());
+            }
+        }
+        owner.start();
+
+        try (StateTopic topic = get(StateClients.open(config.withMemory(memory), false));
+                StateWriter writer = StateClients.plainWriter(config, topic)) {
+            writeAndRead(topic, writer);
+        }
+    }
+
+    private static Producer<String, String> transactional(String id) {
+        Producer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", SHARED.cluster().bootstrapServers(), "transactional.id", id),
+                new StringSerializer(),
+                new StringSerializer());
+        producer.initTransactions();
+        return producer;
+    }
+
+    private static boolean isCompleted(String id) {
+        TransactionState state = SharedCluster.answer(
+                        SHARED.admin().describeTransactions(List.of(id)).description(id))
+                .state();
+        return state == TransactionState.COMPLETE_COMMIT || state == TransactionState.COMPLETE_ABORT;
+    }
+
+    private static KafkaNode createOnOneBroker(StateTopicConfig config) {
+        KafkaNode owner = SHARED.cluster().node(3);
+        SHARED.create(new NewTopic(
+                        config.stateTopic(),
+                        IntStream.range(0, 50).boxed().collect(Collectors.toMap(p -> p, p -> List.of(owner.id()))))
+                .configs(Map.of("cleanup.policy", "compact", "min.insync.replicas", "1")));
+        try (RawRecords raw = new RawRecords(config)) {
+            raw.writeMagic();
+        }
+        return owner;
     }
 
     private static void empty(Path dir) throws IOException {

@@ -12,8 +12,10 @@ import io.kmirrord.it.fixture.Release;
 import io.kmirrord.it.fixture.ToolRun;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.compare.Offsets;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
@@ -27,9 +29,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.BeforeAll;
@@ -97,7 +103,8 @@ class StateTopicDownIT {
     void theLastLeaderOfTheStateTopicIsLost() throws Exception {
         List<KafkaNode> brokers = fixture.destination().brokers();
         List<KafkaNode> survivors = brokers.subList(1, 3);
-        survivors.forEach(KafkaNode::stop);
+        int unmarked = stopDuringATransaction(survivors.get(0), survivors.get(1));
+        survivors.get(1).stop();
         await(
                 "one broker leads",
                 () -> Set.copyOf(leaders(STATE)).equals(Set.of(brokers.get(0).id())));
@@ -130,7 +137,62 @@ class StateTopicDownIT {
         await(
                 "the truncated state topic has leaders",
                 () -> leaders(STATE).stream().filter(leader -> leader >= 0).count() == 50);
+        assertThat(abortWhatHidesRecords()).contains(unmarked);
         recordTheFailover("orders");
+    }
+
+    /** Returns a partition of the state topic in which a broker misses a marker, and which it leads after an unclean election. */
+    private static int stopDuringATransaction(KafkaNode broker, KafkaNode rival) throws Exception {
+        int partition = Objects.requireNonNull(admin().describeTopics(List.of(STATE))
+                        .allTopicNames()
+                        .get()
+                        .get(STATE))
+                .partitions()
+                .stream()
+                .filter(info -> {
+                    List<Integer> replicas =
+                            info.replicas().stream().map(Node::id).toList();
+                    return replicas.indexOf(broker.id()) < replicas.indexOf(rival.id());
+                })
+                .findFirst()
+                .orElseThrow()
+                .partition();
+        String servers = fixture.destination().bootstrapServers();
+        try (Producer<String, String> writer = Clients.transactional(servers, "writer", 600_000)) {
+            writer.beginTransaction();
+            writer.send(new ProducerRecord<>(STATE, partition, "key", "never committed"))
+                    .get();
+            broker.stop();
+            // A successor starts only once the markers of the abort are written.
+            Clients.transactional(servers, "writer").close();
+        }
+        return partition;
+    }
+
+    /** The runbook's step after an unclean election. Returns the partitions that needed it. */
+    private static List<Integer> abortWhatHidesRecords() throws Exception {
+        Matcher unread = Pattern.compile("partition (\\d+) is read up to offset (\\d+)")
+                .matcher(mirrorctl(6, "failover", MIRROR, "--topics", "orders", "--yes", "--no-wait")
+                        .err());
+        List<Integer> partitions = new ArrayList<>();
+        while (unread.find()) {
+            ToolRun abort = ToolRun.main(
+                    KafkaClassPath.tools(Versions.DEFAULT),
+                    "",
+                    "org.apache.kafka.tools.TransactionsCommand",
+                    "--bootstrap-server",
+                    fixture.destination().bootstrapServers(),
+                    "abort",
+                    "--topic",
+                    STATE,
+                    "--partition",
+                    unread.group(1),
+                    "--start-offset",
+                    unread.group(2));
+            assertThat(abort.exitCode()).as("%s", abort).isZero();
+            partitions.add(Integer.valueOf(unread.group(1)));
+        }
+        return partitions;
     }
 
     @Test

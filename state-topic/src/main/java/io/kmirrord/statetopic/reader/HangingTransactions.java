@@ -30,15 +30,23 @@ import org.slf4j.LoggerFactory;
 /**
  * Aborts transactions that a dead daemon left open in the state topic and that their coordinator cannot abort, as too few of
  * its replicas are left. They would hide all later records of their partitions until brokers are back, and a failover with
- * them. Never blocks. Thread-safe.
+ * them. Also aborts those whose marker the partition has lost, in a crash of its only in-sync replica or in an unclean election:
+ * no coordinator writes that marker again. Never blocks. Thread-safe.
  *
  * @param timeoutMs of each question
  */
 record HangingTransactions(Admin admin, String topic, int timeoutMs) {
     private static final Logger LOG = LoggerFactory.getLogger(HangingTransactions.class);
 
+    /** In these states a coordinator owes no marker. In the others it has decided the outcome, and is writing the markers. */
+    private static final Set<TransactionState> NO_MARKER_DUE = Set.of(
+            TransactionState.ONGOING,
+            TransactionState.COMPLETE_COMMIT,
+            TransactionState.COMPLETE_ABORT,
+            TransactionState.EMPTY);
+
     /**
-     * Aborts what their coordinators take for under way. Others may have been committed: their coordinators complete them.
+     * Aborts those for which their coordinators owe no marker. Others may have been committed: their coordinators complete them.
      *
      * @param oldEnds end offsets by partition, seen longer ago than a transaction may take. A transaction that began at or
      *     above one is skipped: its writer may be alive, and Kafka would acknowledge its commit although it was aborted
@@ -46,11 +54,11 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
      */
     CompletableFuture<Void> abort(Map<Integer, Long> oldEnds) {
         return open(oldEnds)
-                .thenCompose(this::underWay)
-                // Listing waits for dead brokers. Meanwhile a producer may have begun its next transaction.
-                .thenCompose(ids -> ids.isEmpty()
-                        ? CompletableFuture.<Void>completedFuture(null)
-                        : open(oldEnds).thenCompose(found -> abort(found, ids)))
+                .thenCompose(first -> withoutMarkerDue(first)
+                        // Listing waits for dead brokers. Meanwhile a producer may have begun its next transaction.
+                        .thenCompose(ids -> ids.isEmpty()
+                                ? CompletableFuture.<Void>completedFuture(null)
+                                : open(oldEnds).thenCompose(second -> abort(first, second, ids))))
                 .exceptionally(problem -> {
                     LOG.warn(
                             "Partitions {} of topic {} have records blocked by an open transaction that cannot be aborted: {}",
@@ -85,8 +93,8 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
                 .toList();
     }
 
-    /** Returns which of the producers have a transaction that nobody has ended, as far as coordinators answer. */
-    private CompletableFuture<Set<Long>> underWay(Map<TopicPartition, List<ProducerState>> open) {
+    /** Returns the producers for which no marker is due, as far as coordinators answer. */
+    private CompletableFuture<Set<Long>> withoutMarkerDue(Map<TopicPartition, List<ProducerState>> open) {
         Set<Long> ids = open.values().stream()
                 .flatMap(List::stream)
                 .map(ProducerState::producerId)
@@ -96,7 +104,7 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
         }
         ListTransactionsOptions options = new ListTransactionsOptions()
                 .filterProducerIds(ids)
-                .filterStates(Set.of(TransactionState.ONGOING))
+                .filterStates(NO_MARKER_DUE)
                 .timeoutMs(timeoutMs);
         Set<Long> found = new HashSet<>();
         return Answers.future(admin.listTransactions(options).byBrokerId())
@@ -121,10 +129,15 @@ record HangingTransactions(Admin admin, String topic, int timeoutMs) {
         return all;
     }
 
-    private CompletableFuture<Void> abort(Map<TopicPartition, List<ProducerState>> open, Set<Long> ids) {
+    /** Skips a producer that wrote between the two lookups: after a lost marker, its new records extend the old transaction. */
+    private CompletableFuture<Void> abort(
+            Map<TopicPartition, List<ProducerState>> first,
+            Map<TopicPartition, List<ProducerState>> second,
+            Set<Long> ids) {
         List<CompletableFuture<Void>> aborts = new ArrayList<>();
-        open.forEach((partition, producers) -> producers.stream()
+        second.forEach((partition, producers) -> producers.stream()
                 .filter(producer -> ids.contains(producer.producerId()))
+                .filter(first.getOrDefault(partition, List.of())::contains)
                 .forEach(producer -> aborts.add(Answers.future(Transactions.abort(admin, partition, producer)))));
         if (!aborts.isEmpty()) {
             LOG.warn("Aborting transactions of producers {} in topic {}: they have exceeded their timeout", ids, topic);
