@@ -124,7 +124,11 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
 
     private static String problem(Heartbeats heartbeats, int node) {
         RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
-        return heartbeat == null || heartbeat.requests().contains(DaemonRequest.SwitchoverCheck.class.getSimpleName())
+        if (heartbeat == null) {
+            // A daemon that may not write to the state topic cannot report that either.
+            return heartbeats.problem(node) + ", which is not running or lacks a permission (docs/security.md)";
+        }
+        return heartbeat.requests().contains(DaemonRequest.SwitchoverCheck.class.getSimpleName())
                 ? heartbeats.problem(node)
                 : "the daemon on node " + node + " has version " + heartbeat.daemonVersion()
                         + ", which has no switchover";

@@ -129,6 +129,13 @@ final class FirstSwitchoverTest {
     }
 
     @Test
+    void aDaemonThatNeverReportedMayLackAPermission() {
+        west.brokers = Set.of(7);
+        assertThat(run(ExitCode.REFUSED, "switchover west --yes --timeout 10ms"))
+                .containsSubsequence("KM2031", "node 7", "permission", "docs/security.md", "what to do", "/readyz");
+    }
+
+    @Test
     void aSourceWithoutKmirrordPointsToPromote() {
         assertThat(run(ExitCode.USAGE, "switchover west --yes --peer hosted"))
                 .contains("hosted", "`mirrorctl --cluster east promote west`");
