@@ -29,6 +29,9 @@ import org.slf4j.LoggerFactory;
 public record InstalledMirrorctl(Path home, String bootstrapServers) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
+    /** Creating the archive takes about 8 s of CPU time, several times as much as a command. */
+    private static final Duration ARCHIVE_LIMIT = Duration.ofMinutes(10);
+
     /** Returns the directory of the launcher and of the class list in this clone. */
     public static Path deploy() {
         return BridgeJar.find().toAbsolutePath().resolve("../../../../deploy").normalize();
@@ -71,7 +74,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
 
     /** Creates the class archive, as the package's installation does; returns this. */
     public InstalledMirrorctl withArchive() {
-        seconds("--create-class-archive");
+        seconds(launcher("--create-class-archive"), Map.of(), ARCHIVE_LIMIT);
         return this;
     }
 
@@ -82,10 +85,14 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
 
     /** As {@link #seconds(String...)}, with more environment variables. */
     public double seconds(Map<String, String> environment, String... arguments) {
+        return seconds(launcher(arguments), environment, LIMIT);
+    }
+
+    private List<String> launcher(String... arguments) {
         List<String> command =
                 new ArrayList<>(List.of(home.resolve("bin/mirrorctl").toString()));
         command.addAll(List.of(arguments));
-        return seconds(command, environment);
+        return command;
     }
 
     /** Returns the duration of {@link ListTopics} in a JVM with default options and no logging library. */
@@ -98,7 +105,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
                         .toString())
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return seconds(List.of(java, "-cp", classPath, ListTopics.class.getName(), bootstrapServers), Map.of());
+        return seconds(List.of(java, "-cp", classPath, ListTopics.class.getName(), bootstrapServers), Map.of(), LIMIT);
     }
 
     /** Returns stdout and stderr of the last command. */
@@ -110,7 +117,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
         }
     }
 
-    private double seconds(List<String> command, Map<String, String> environment) {
+    private double seconds(List<String> command, Map<String, String> environment, Duration limit) {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("output").toFile());
@@ -122,12 +129,16 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
         try {
             Process process = builder.start();
             try {
-                if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
-                    throw new IllegalStateException(
-                            command + " failed or exceeded " + LIMIT.toSeconds() + " s: " + output());
+                if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
+                    throw new IllegalStateException(command + " exceeded " + limit.toSeconds() + " s: " + output());
+                }
+                if (process.exitValue() != 0) {
+                    throw new IllegalStateException(command + " exited with " + process.exitValue() + ": " + output());
                 }
                 return (System.nanoTime() - startNanos) / 1e9;
             } finally {
+                // The JVM that creates the archive is a child of the launcher.
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
             }
         } catch (IOException e) {
