@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ShardPassesTest {
     private static final String MAVEN = """
             #!/bin/sh
+            case $* in *spotless:check) exit "${FORMATTER:-0}" ;; esac
             mkdir -p it/target/failsafe-reports
             printf '<testsuite name="A" time="1">\\n<testcase classname="A" name="a">\\n%s\\n' "${RESULT:-}" \\
                 >it/target/failsafe-reports/TEST-A.xml
@@ -94,6 +95,16 @@ final class ShardPassesTest {
             })
     void aNarrowedRunOrAChangingTreePassesWithoutARecord(String variable) throws IOException, InterruptedException {
         assertThat(run(List.of(variable), "one").exitCode()).isZero();
+        assertThat(passes).hasContent("# passes");
+    }
+
+    @Test
+    void unformattedSourcesFailBeforeAnyTestRuns() throws IOException, InterruptedException {
+        for (Tool run : List.of(run(List.of("FORMATTER=1"), "one"), run(List.of("FORMATTER=1")))) {
+            assertThat(run.exitCode()).isOne();
+            assertThat(run.output()).contains("./mvnw spotless:apply");
+        }
+        assertThat(clone.resolve("it/target")).doesNotExist();
         assertThat(passes).hasContent("# passes");
     }
 
