@@ -96,6 +96,25 @@ final class LostBeginningsTest {
     }
 
     @Test
+    void historyThatTheDestinationsDefaultDeletedIsAFindingUntilTheOperatorChoosesThatRetention() {
+        site.source.admin().fakeConfigs().inherit("retention.ms", "-1");
+        site.configs.inherit("retention.bytes", "1000");
+        assertThat(Poll.until(
+                        Duration.ofSeconds(10),
+                        () -> !reported("HISTORY_DELETED").isEmpty()))
+                .isTrue();
+        assertThat(reported("HISTORY_DELETED")).extracting(Skipped::name).containsExactly("a");
+
+        site.configs.set("a", "retention.bytes", "1000");
+        site.configs.set("a", "retention.ms", "1000");
+        assertThat(Poll.until(
+                        Duration.ofSeconds(10),
+                        () -> reported("HISTORY_DELETED").isEmpty()))
+                .isTrue();
+        assertThat(reported("OLDER_ON_SOURCE")).extracting(Skipped::name).containsExactly("a");
+    }
+
+    @Test
     void aCopyThatAnOperatorLetBeginLaterHasLostNothing() {
         site.topic.put(
                 new RecordKey.MirrorTopic("m", "a", 7, 1, "later"),
