@@ -193,6 +193,17 @@ groups:
           summary: Mirror {{ $labels.mirror }} has no known consistent recovery point, so a consistent failover may be rejected
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordnorecoverypoint
 
+      - alert: KmirrordOldRecoveryPoint
+        expr: >-
+          max by (cluster, mirror) (kmirrord_mirror_consistent_recovery_point_age_seconds)
+          and sum by (cluster, mirror) (kmirrord_findings{code="OLD_RECOVERY_POINT"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The newest consistent recovery point of mirror {{ $labels.mirror }} is {{ $value | humanizeDuration }} old
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordoldrecoverypoint
+
       - alert: KmirrordDrillRunning
         expr: max by (cluster, mirror) (kmirrord_findings{code="DRILL_RUNNING"}) > 0
         for: 4h

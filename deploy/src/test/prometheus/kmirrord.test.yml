@@ -431,6 +431,23 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordNoRecoveryPoint",alertstate="firing",mirror="west",severity="warning"}'
             value: 1
 
+  - name: KmirrordOldRecoveryPoint
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_mirror_consistent_recovery_point_age_seconds{mirror="west",instance="e1:9464"}'
+        values: '1+60x20'
+      - series: 'kmirrord_findings{code="OLD_RECOVERY_POINT",reason="HELD",mirror="west",instance="e1:9464"}'
+        values: '0 0 1x20'
+    promql_expr_test:
+      - eval_time: 2m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 3m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordOldRecoveryPoint",alertstate="firing",mirror="west",severity="warning"}'
+            value: 1
+
   - name: KmirrordDrillRunning
     interval: 1m
     input_series:

@@ -286,7 +286,8 @@ final class Coordination implements AutoCloseable {
                 StateView.counts(RecoverySearch.syncsOnly(reports).values()),
                 new DaemonSnapshot.GroupFigures(groups.committed(), ageMs),
                 findings,
-                DaemonFindings.recoveryPoint(coordinated, findings, read != null));
+                DaemonFindings.recoveryPoint(coordinated, findings, read != null),
+                coordinated.pointAgeMs());
     }
 
     @Override

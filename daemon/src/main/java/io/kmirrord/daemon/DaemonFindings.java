@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.assessment.RecoverySearch;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -48,7 +49,11 @@ final class DaemonFindings {
         if (!coordinated.rounds().containsKey(RecoveryPoint.SUBJECT)) {
             return -1;
         }
-        return reportsRead && findings.stream().noneMatch(one -> one.code() == FindingCode.NO_RECOVERY_POINT) ? 1 : 0;
+        boolean rejected = findings.stream()
+                .anyMatch(one -> one.code() == FindingCode.NO_RECOVERY_POINT
+                        || (one.code() == FindingCode.OLD_RECOVERY_POINT
+                                && !one.reason().equals(RecoverySearch.NOT_RECORDED)));
+        return reportsRead && !rejected ? 1 : 0;
     }
 
     /** Returns the evidence about the partitions, by mirror. To be called on the view's thread. */

@@ -177,7 +177,7 @@ public enum CliError {
     NO_RECOVERY_POINT(
             2040,
             "cannot fail over mirror '%s' consistently, and nothing was changed%s: %s",
-            "if the source is available, wait for the mirror to catch up, then retry; or leave out the affected topics by selecting the others with --topics. A plain `mirrorctl failover {1:MIRROR}` remains available, but can tear transactions"),
+            "resolve the reason, then retry; a partition that lags can catch up only while the source is available. `mirrorctl plan failover {1:MIRROR} --consistent` shows which topics have a recovery point, and --exclude leaves out the others. A plain `mirrorctl failover {1:MIRROR}` remains available, but can tear transactions"),
     FAILOVER_IN_PROGRESS(
             2041,
             "cannot run %s on mirror '%s': a consistent failover is in progress for %s",

@@ -10,7 +10,9 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -18,16 +20,20 @@ import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the topics of a consistent failover, and builds its request. The coordinator writes the desired states. Pure.
  *
  * @param patterns which topics; empty: all of the mirror
+ * @param excludes stronger than {@code patterns}
+ * @param confirmedLoss as in {@link ScopedFailover}
  */
-public record ConsistentPlan(String mirror, TopicPatterns patterns) {
+public record ConsistentPlan(String mirror, TopicPatterns patterns, TopicPatterns excludes, long confirmedLoss) {
     /** The name of the operation in the history and in messages. */
     public static final String NAME = "failover --consistent";
 
@@ -37,8 +43,31 @@ public record ConsistentPlan(String mirror, TopicPatterns patterns) {
      * @param running not stopped
      * @param rewound stopped by a consistent failover, which may be unfinished
      * @param stopped stopped by another command
+     * @param left the mirror's running topics that are not selected
      */
-    public record Selection(List<String> running, List<String> rewound, List<String> stopped) {}
+    public record Selection(List<String> running, List<String> rewound, List<String> stopped, List<String> left) {}
+
+    /** Creates a plan that excludes nothing and accepts no old recovery point. */
+    public ConsistentPlan(String mirror, TopicPatterns patterns) {
+        this(mirror, patterns, TopicPatterns.parse(List.of()), ScopedFailover.UNCONFIRMED);
+    }
+
+    /** Returns the request, in the form of release 0.2.0 unless an option needs the newer one. */
+    public DaemonRequest.CoordinatorRequest message(boolean preview, long expiresMs) {
+        return excludes.isEmpty() && confirmedLoss == ScopedFailover.UNCONFIRMED
+                ? new DaemonRequest.ConsistentFailover(patterns.texts(), preview, expiresMs)
+                : new ScopedFailover(patterns.texts(), excludes.texts(), confirmedLoss, preview, expiresMs);
+    }
+
+    /** A misspelled exclusion is rejected, because the failover of its topic could not be undone. */
+    private List<DesiredTopic> selected(MirrorSnapshot facts) {
+        Set<String> excluded = excludes.isEmpty()
+                ? Set.of()
+                : Set.copyOf(names(DesiredStatePlan.matching(facts, excludes), topic -> true));
+        return DesiredStatePlan.matching(facts, patterns).stream()
+                .filter(topic -> !excluded.contains(topic.topic()))
+                .toList();
+    }
 
     /**
      * Sorts the selected topics by their desired state.
@@ -46,17 +75,22 @@ public record ConsistentPlan(String mirror, TopicPatterns patterns) {
      * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES
      */
     public Selection select(StateView view) {
-        List<DesiredTopic> topics = DesiredStatePlan.matching(MirrorSnapshot.of(view, mirror), patterns);
+        MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
+        List<DesiredTopic> topics = selected(facts);
+        Set<String> own = Set.copyOf(names(topics, topic -> true));
         return new Selection(
                 names(topics, topic -> topic.state() != Desired.STOPPED),
                 names(topics, topic -> rewind(topic) != null),
-                names(topics, topic -> topic.state() == Desired.STOPPED && rewind(topic) == null));
+                names(topics, topic -> topic.state() == Desired.STOPPED && rewind(topic) == null),
+                names(
+                        List.copyOf(facts.topics().values()),
+                        topic -> topic.state() != Desired.STOPPED && !own.contains(topic.topic())));
     }
 
     /** Returns the selected topics of a consistent failover that have a partition which is not STOPPED yet. */
     public List<String> unfinished(StateView view) {
         MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
-        return names(DesiredStatePlan.matching(facts, patterns), topic -> isUnfinished(facts, topic));
+        return names(selected(facts), topic -> isUnfinished(facts, topic));
     }
 
     /** Returns the records that request the failover. Its steps name what changes even if the coordinator rejects it. */
@@ -69,9 +103,10 @@ public record ConsistentPlan(String mirror, TopicPatterns patterns) {
                 selection.running().isEmpty() ? selection.rewound() : selection.running()));
         records.addAll(DrillMarks.before(view, mirror, selection.running(), drill, stamp));
         // Before the request, because a start that is served after the failover would fence the topics again.
-        List<StateRecord> withdrawn = patterns.isEmpty() ? OpenRequests.withdrawn(view, mirror) : List.of();
+        List<StateRecord> withdrawn =
+                patterns.isEmpty() && excludes.isEmpty() ? OpenRequests.withdrawn(view, mirror) : List.of();
         records.addAll(withdrawn);
-        records.add(new StateRecord(key, new DaemonRequest.ConsistentFailover(patterns.texts(), false, expiresMs)));
+        records.add(new StateRecord(key, message(false, expiresMs)));
         records.addAll(OpenRequests.forgotten(view, mirror, stamp.nowMs()));
         List<String> steps = withdrawn.isEmpty()
                 ? List.of()
@@ -88,19 +123,43 @@ public record ConsistentPlan(String mirror, TopicPatterns patterns) {
         // A topic that was stopped earlier is no part of the failover, unless the operator selected it.
         List<String> leftOut = patterns.isEmpty() ? before.stopped() : List.of();
         Set<String> ignored = Set.copyOf(leftOut);
-        List<Goal> goals = DesiredStatePlan.matching(MirrorSnapshot.of(view, mirror), patterns).stream()
+        List<Goal> goals = selected(MirrorSnapshot.of(view, mirror)).stream()
                 .filter(topic -> !ignored.contains(topic.topic()))
                 .map(topic -> Goal.standing(topic.topic(), topic.generation(), Desired.STOPPED))
                 .toList();
         List<String> steps = new ArrayList<>(request.steps());
         goals.forEach(goal -> steps.add(NAME + " " + goal.topic()));
-        return new Plan(
-                steps,
-                request.records(),
-                goals,
-                leftOut.isEmpty()
-                        ? List.of()
-                        : List.of("not covered, because they were stopped earlier: " + Texts.some(leftOut)));
+        List<String> notes = new ArrayList<>();
+        if (!leftOut.isEmpty()) {
+            notes.add("not covered, because they were stopped earlier: " + Texts.some(leftOut));
+        }
+        if (!before.left().isEmpty()) {
+            notes.add("not failed over, and still read-only: " + Texts.some(before.left())
+                    + "; `mirrorctl plan failover " + mirror + " --consistent` shows their choices");
+        }
+        return new Plan(steps, request.records(), goals, notes);
+    }
+
+    /**
+     * Returns the command that fails over the selected topics which have a recovery point; empty if none has one.
+     *
+     * @param running the selected topics that are not stopped
+     */
+    public Optional<String> command(RecoverySets sets, List<String> running, boolean drill) {
+        Set<String> blocked = Set.copyOf(sets.blocked());
+        if (blocked.containsAll(running)) {
+            return Optional.empty();
+        }
+        List<String> excluded = Stream.concat(
+                        excludes.texts().stream(), running.stream().filter(blocked::contains))
+                .toList();
+        return Optional.of("mirrorctl failover " + mirror + " --consistent" + (drill ? " --drill" : "")
+                + option("--topics", patterns.texts()) + option("--exclude", excluded)
+                + (sets.confirmLoss() < 0 ? "" : " --confirm-loss " + sets.confirmLoss()));
+    }
+
+    private static String option(String name, List<String> values) {
+        return values.isEmpty() ? "" : " " + name + " " + Texts.shellWord(String.join(",", values));
     }
 
     /** Returns whether the desired state shows that the coordinator has completed a topic's consistent failover. */

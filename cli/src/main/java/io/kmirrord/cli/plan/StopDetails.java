@@ -20,18 +20,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Summary of a stop, for the record of the operation: the states that hold it are gone when the topic is started again. Pure.
  *
  * @param abortedTransactions that were open
- * @param loss offsets of the source that were never replicated, by the daemons' last reports
+ * @param loss offsets of the source that the destination lacks, by the daemons' last reports
+ * @param rewound offsets that were replicated, and that a consistent failover truncated
  * @param positions by topic: {@code partition:LME/LMO+aborted} of each partition that is STOPPED, comma-separated
  * @param older details for the operator: the last known number of older records that only the source has, by topic
  */
 public record StopDetails(
-        long abortedTransactions, Quantity loss, Map<String, String> positions, Map<String, String> older) {
+        long abortedTransactions,
+        Quantity loss,
+        long rewound,
+        Map<String, String> positions,
+        Map<String, String> older) {
     /** Key of the count among the details of an outcome; the others are names of topics behind {@code stopped.}. */
     public static final String ABORTED = "transactions aborted";
 
@@ -47,6 +53,7 @@ public record StopDetails(
     public static StopDetails of(MirrorSnapshot facts, List<Goal> goals, Map<PartitionId, ProgressHistory> progress) {
         var positions = new TreeMap<String, String>();
         var aborted = 0L;
+        long rewound = 0;
 
         for (var goal : goals) {
             var desired = facts.topics().get(goal.topic());
@@ -59,6 +66,10 @@ public record StopDetails(
                     .mapToLong(entry -> aborted(desired, entry))
                     .sum();
 
+            rewound += stopped.values().stream()
+                    .flatMap(state -> Stream.ofNullable(state.memory().cuts().rewind()))
+                    .mapToLong(cut -> cut.end() - cut.from())
+                    .sum();
             positions.put(
                     goal.topic(),
                     stopped.entrySet().stream()
@@ -67,7 +78,11 @@ public record StopDetails(
                             .collect(Collectors.joining(",")));
         }
         return new StopDetails(
-                aborted, loss(facts, positions.keySet(), progress), positions, older(facts, positions.keySet()));
+                aborted,
+                loss(facts, positions.keySet(), progress),
+                rewound,
+                positions,
+                older(facts, positions.keySet()));
     }
 
     private static Map<String, String> older(MirrorSnapshot facts, Set<String> topics) {
@@ -85,9 +100,9 @@ public record StopDetails(
         return parts.isEmpty() ? new Quantity.Unknown(Observation.NOT_QUERIED) : Quantity.sum(parts, 0);
     }
 
-    /** Returns the number of offsets that are known to be lost. */
+    /** Returns the number of offsets that are known not to have been replicated. */
     public long missing() {
-        return loss.lowerBound();
+        return Math.max(0, loss.lowerBound() - rewound);
     }
 
     private static boolean isStopped(Recorded state, long generation) {

@@ -67,13 +67,20 @@ record FindingReport(
                         ? partitions + " not caught up yet"
                         : "replication lag " + Durations.text(finding.ageMs());
             case NO_RECOVERY_POINT ->
-                RecoverySearch.failure(mirror.evidence())
+                RecoverySearch.text(mirror.evidence(), RecoverySearch.FAILED)
                         .map(reason -> "no consistent recovery point (" + reason + ")")
                         .orElse(
                                 finding.ageMs() < 0
                                         ? "no consistent recovery point has been found yet"
                                         : "no consistent recovery point has been found for "
                                                 + Durations.text(finding.ageMs()));
+            case OLD_RECOVERY_POINT ->
+                (finding.ageMs() < 0
+                                ? "an old consistent recovery point is kept"
+                                : "the newest consistent recovery point is " + Durations.text(finding.ageMs()) + " old")
+                        + RecoverySearch.text(mirror.evidence(), finding.reason())
+                                .map(reason -> " (" + reason + ")")
+                                .orElse("");
             case WRITTEN_AT_SOURCE -> Plural.of(finding.count(), "stopped topic") + " still written on the source";
             case DISCOVERY_STALE ->
                 finding.ageMs() < 0

@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.assessment.RecoverySearch;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
@@ -55,7 +56,8 @@ import org.jspecify.annotations.Nullable;
     "notSyncedCounts",
     "problems",
     "health",
-    "findings"
+    "findings",
+    "recoveryPointAgeMs"
 })
 public record MirrorReport(
         String mirror,
@@ -124,6 +126,14 @@ public record MirrorReport(
         return assessment.findings().stream()
                 .map(finding -> FindingReport.of(finding, this))
                 .toList();
+    }
+
+    /** Returns the age of the newest consistent recovery point of all topics, as of the coordinator's last heartbeat; null if none is known. */
+    @JsonProperty
+    @Nullable
+    Long recoveryPointAgeMs() {
+        Coordinated coordinated = evidence.coordinated();
+        return coordinated == null || coordinated.pointAgeMs() < 0 ? null : coordinated.pointAgeMs();
     }
 
     /** Returns what keeps partitions from their desired states. */

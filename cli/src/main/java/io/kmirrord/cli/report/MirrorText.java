@@ -69,6 +69,10 @@ final class MirrorText {
             lines.add("patterns " + String.join(", ", mirror.includes())
                     + (mirror.excludes().isEmpty() ? "" : " excluding " + String.join(", ", mirror.excludes())));
         }
+        Long pointAgeMs = mirror.recoveryPointAgeMs();
+        if (pointAgeMs != null) {
+            lines.add("consistent recovery point " + Durations.text(pointAgeMs) + " old");
+        }
     }
 
     private String table() {

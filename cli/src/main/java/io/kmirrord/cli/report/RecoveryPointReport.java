@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.view.RecoveryPoint;
@@ -14,14 +15,26 @@ import org.jspecify.annotations.Nullable;
  * Output of {@code plan failover --consistent}. Immutable.
  *
  * @param topics that would become writable
- * @param recoveryPoint null if an earlier request has completed the failover
+ * @param recoveryPoint the oldest point of the sets, with the totals of all; null if an earlier request has completed the failover
+ * @param left the mirror's other running topics
+ * @param command the failover with the confirmation that it needs; null if it needs no further one
  */
 public record RecoveryPointReport(
         String verb,
         String mirror,
         List<String> topics,
-        @Nullable RecoveryPoint recoveryPoint) implements Report {
+        @Nullable RecoveryPoint recoveryPoint,
+        RecoverySetsReport recoverySets,
+        List<String> left,
+        @Nullable String command)
+        implements Report {
     private static final int NOT_COVERED_SHOWN = 20;
+
+    /** Scripts take 0 to mean that the same failover would succeed. */
+    @Override
+    public int exitCode() {
+        return command == null ? ExitCode.OK : ExitCode.REFUSED;
+    }
 
     @Override
     public String print() {
@@ -33,8 +46,15 @@ public record RecoveryPointReport(
         lines.add(name + " would make " + Plural.of(topics.size(), "topic") + " writable: " + Texts.some(topics));
         lines.add("");
         lines.addAll(preview(recoveryPoint));
+        lines.addAll(recoverySets.lines());
+        if (!left.isEmpty()) {
+            lines.add("would stay read-only: " + Texts.some(left));
+        }
         lines.add("records that are not replicated are lost as well; `mirrorctl plan failover " + mirror
                 + "` estimates them");
+        if (command != null) {
+            lines.add("to accept the recovery point, run `" + command + "`");
+        }
         return String.join(System.lineSeparator(), lines);
     }
 

@@ -20,12 +20,14 @@ import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.RecoveryPointReport;
+import io.kmirrord.cli.report.RecoverySetsReport;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +36,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Previews or requests a consistent failover, which the mirror's coordinator carries out. For one thread. */
 record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan plan, Duration timeout, boolean drill) {
@@ -48,7 +52,7 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
     int carryOut(ChangeOptions options, Confirmation agreement) {
         Selection selection = select();
         if (agreement.isOpen() && !selection.running().isEmpty()) {
-            confirm(agreement, preview(selection));
+            confirm(agreement, preview(selection), selection);
         }
         Stamp stamp = verb.context().stamp();
         RecordKey.Request key = new RecordKey.Request(mirror(), stamp.operationId());
@@ -67,7 +71,7 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
                         .map(StateRecord::key)
                         .toList());
             }
-            throw notDone(change, request, outcome);
+            throw notDone(change, request, outcome, selection);
         }
         Plan served = destination.readToEnd(view -> plan.served(view, request, selection));
         // The partitions of an abandoned failover may never open, and the result is already known.
@@ -117,13 +121,16 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
         Optional<SurveyResult.Unavailable> older = waiter(grace)
                 .until(
                         () -> new LiveSource(verb)
-                                .unserved(destination, ConsistentFailover.class)
+                                .unserved(destination, plan.message(true, 0).getClass())
                                 .filter(why -> why.cause() == SurveyResult.Cause.OLDER_DAEMON),
                         Optional::isEmpty);
         if (older.isPresent()) {
             throw rejection(
                     "the mirror's coordinator, the daemon on node " + destination.coordinatorNode(mirror())
-                            + ", or its storage bridge is too old for a consistent failover",
+                            + ", or its storage bridge is too old for a consistent failover"
+                            + (plan.message(true, 0) instanceof ConsistentFailover
+                                    ? ""
+                                    : " with --exclude or --confirm-loss"),
                     "upgrade the daemons and the storage bridges, then retry. " + plain());
         }
     }
@@ -132,8 +139,7 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
         RecordKey.Request key =
                 new RecordKey.Request(mirror(), verb.context().stamp().operationId());
         long expiresMs = verb.daemonsNowMs(destination) + timeout.toMillis();
-        destination.write(List.of(
-                new StateRecord(key, new ConsistentFailover(plan.patterns().texts(), true, expiresMs))));
+        destination.write(List.of(new StateRecord(key, plan.message(true, expiresMs))));
         Optional<Outcome> response = waiter(timeout).outcome(key);
         // The request first, or it would be open again.
         remove(List.of(key, new RecordKey.RequestOutcome(mirror(), key.requestId())));
@@ -142,32 +148,46 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
             throw unfinished(outcome);
         }
         if (!outcome.done()) {
-            throw noRecoveryPoint(outcome, "");
+            throw noRecoveryPoint(outcome.message(), sets(outcome), "", selection);
         }
         Optional<RecoveryPoint> point = point(outcome);
         if (point.isEmpty() && !selection.running().isEmpty()) {
             throw CliError.NO_PREVIEW.with(mirror(), "the coordinator's response has no readable recovery point");
         }
+        RecoverySets sets = sets(outcome);
         return new RecoveryPointReport(
                 VERB,
                 mirror(),
                 selection.running().isEmpty() ? selection.rewound() : selection.running(),
-                point.orElse(null));
+                point.orElse(null),
+                RecoverySetsReport.of(sets, verb.daemonsNowMs(destination)),
+                selection.left(),
+                sets.confirmLoss() <= plan.confirmedLoss()
+                        ? null
+                        : plan.command(sets, selection.running(), drill).orElse(null));
     }
 
-    private void confirm(Confirmation agreement, RecoveryPointReport preview) {
+    private void confirm(Confirmation agreement, RecoveryPointReport preview, Selection selection) {
+        RecoverySets sets = preview.recoverySets().source();
+        if (sets.confirmLoss() > plan.confirmedLoss()) {
+            throw noRecoveryPoint(sets.refusal(), sets, "", selection);
+        }
         Figure loss = StopCommand.loss(destination, mirror(), Set.copyOf(preview.topics()));
         List<String> lines = new ArrayList<>();
         lines.add("--consistent " + StopCommand.effect(preview.topics(), loss));
         lines.addAll(RecoveryPointReport.preview(Objects.requireNonNull(preview.recoveryPoint())));
+        lines.addAll(preview.recoverySets().lines());
         lines.add("the recovery point is determined again after the confirmation, and can differ");
         agreement.ask(verb, VERB, destination, String.join(System.lineSeparator(), lines));
     }
 
-    private CliException notDone(Change change, Plan request, Outcome outcome) {
+    private CliException notDone(Change change, Plan request, Outcome outcome, Selection selection) {
         if (has(outcome, ConsistentFailover.NO_RECOVERY_POINT)) {
             String except = request.steps().isEmpty() ? "" : " except to " + String.join(", ", request.steps());
-            return change.rejected(destination, noRecoveryPoint(outcome, except), outcome.message());
+            return change.rejected(
+                    destination,
+                    noRecoveryPoint(outcome.message(), sets(outcome), except, selection),
+                    outcome.message());
         }
         if (has(outcome, ConsistentFailover.UNFINISHED)
                 || !destination.readToEnd(plan::unfinished).isEmpty()) {
@@ -265,8 +285,28 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
                         .orElse("");
     }
 
-    private CliException noRecoveryPoint(Outcome outcome, String except) {
-        return CliError.NO_RECOVERY_POINT.with(mirror(), except, outcome.message());
+    private RecoverySets sets(Outcome outcome) {
+        try {
+            return RecoverySets.of(outcome.details());
+        } catch (IllegalArgumentException e) {
+            verb.note("warning: the coordinator's sets of topics cannot be read: " + e.getMessage());
+            return RecoverySets.NONE;
+        }
+    }
+
+    /** Lists the sets, and recommends the command that keeps the guarantee for the most topics. */
+    private CliException noRecoveryPoint(String reason, RecoverySets sets, String except, Selection selection) {
+        String detail = Stream.concat(
+                        Stream.of(reason), RecoverySetsReport.of(sets, verb.daemonsNowMs(destination)).lines().stream())
+                .collect(Collectors.joining(System.lineSeparator() + "  "));
+        Optional<String> command =
+                sets.equals(RecoverySets.NONE) ? Optional.empty() : plan.command(sets, selection.running(), drill);
+        String purpose = sets.blocked().isEmpty()
+                ? "to accept the recovery point"
+                : "to fail over the other topics consistently";
+        CliException rejected = CliError.NO_RECOVERY_POINT.with(mirror(), except, detail);
+        return command.map(line -> rejected.withRemedy(purpose + ", run `" + line + "`. " + plain()))
+                .orElse(rejected);
     }
 
     private CliException rejection(String reason, String remedy) {

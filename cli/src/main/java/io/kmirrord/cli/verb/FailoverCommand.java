@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Implements {@code mirrorctl failover}: a stop that can be consistent, and accepts the {@code --confirm} of earlier scripts. */
@@ -25,7 +26,7 @@ final class FailoverCommand extends StopCommand {
             names = "--consistent",
             description =
                     "Salvage and truncate the topics to a point at which every transaction is whole or absent, and set the group"
-                            + " offsets to match. If there is no such point, nothing is changed and the exit code is 3. Needs"
+                            + " offsets to match. If a selected topic has no such point, nothing is changed and the exit code is 3. Needs"
                             + " consistent.failover=true. Cannot be used with --degraded, --no-wait or --confirm.")
     private boolean consistent;
 
@@ -36,6 +37,16 @@ final class FailoverCommand extends StopCommand {
                             + " truncates the test records and resumes mirroring.")
     private boolean drill;
 
+    @Mixin
+    ConsistentOptions scope = new ConsistentOptions();
+
+    @Option(
+            names = "--confirm-loss",
+            paramLabel = "OFFSETS",
+            description =
+                    "With --consistent: accept an old recovery point, if its plan truncates at most this many offsets. What is replicated after the plan is salvaged and truncated too.")
+    private Optional<Long> confirmedLoss = Optional.empty();
+
     FailoverCommand() {
         super(DesiredStateVerb.FAILOVER);
     }
@@ -43,6 +54,7 @@ final class FailoverCommand extends StopCommand {
     @Override
     int run() {
         if (!consistent) {
+            scope.requireNone(confirmedLoss);
             verb = drill ? DesiredStateVerb.DRILL : verb;
             return super.run();
         }
@@ -54,7 +66,7 @@ final class FailoverCommand extends StopCommand {
             throw CliError.CONTRADICTION.withRemedy("use --yes instead of --confirm", "--consistent", "--confirm");
         }
         Duration timeout = change.timeout();
-        ConsistentPlan plan = new ConsistentPlan(mirror, topics.patterns());
+        ConsistentPlan plan = scope.plan(mirror, topics.patterns(), confirmedLoss);
         try (Destination destination = openReadable(Optional.of(mirror))) {
             ConsistentRun run = new ConsistentRun(this, destination, plan, timeout, drill);
             return change.dryRun() ? print(run.preview()) : run.carryOut(change, agreement);

@@ -3,6 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.plan.Texts;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -26,9 +27,10 @@ record LocalFailoverHint(String mirror, List<String> patterns) {
             CliError.OUT_OF_TIME);
 
     String text() {
-        String topics = patterns.isEmpty() ? "" : " --topics " + quoted(String.join(",", patterns));
-        return "If the state topic is unavailable or has lost records, run `kmirrord --failover " + quoted(mirror)
-                + topics + " --yes /etc/kmirrord/main.properties` as the daemon's user on each broker host";
+        String topics = patterns.isEmpty() ? "" : " --topics " + Texts.shellWord(String.join(",", patterns));
+        return "If the state topic is unavailable or has lost records, run `kmirrord --failover "
+                + Texts.shellWord(mirror) + topics
+                + " --yes /etc/kmirrord/main.properties` as the daemon's user on each broker host";
     }
 
     /** Returns the error, with the hint in its remedy if the state topic can be the cause. */
@@ -36,9 +38,5 @@ record LocalFailoverHint(String mirror, List<String> patterns) {
         return OF_STATE_TOPIC.contains(failure.error())
                 ? failure.withRemedy(failure.remedy() + ". " + text())
                 : failure;
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[A-Za-z0-9._,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

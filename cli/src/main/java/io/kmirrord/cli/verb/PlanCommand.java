@@ -44,9 +44,12 @@ class PlanCommand extends MirrorVerb {
         @Option(
                 names = "--consistent",
                 description =
-                        "Show the recovery point of failover --consistent instead: its extra loss, what it truncates, and the"
-                                + " transactions that a plain failover would tear. The source is not needed. The exit code is 3 if there is no recovery point.")
+                        "Show the recovery points of failover --consistent instead: their age and extra loss, what they truncate, and the"
+                                + " transactions that a plain failover would tear. The source is not needed. The exit code is 3 if a topic has no recovery point, or one that needs --confirm-loss.")
         private boolean consistent;
+
+        @Mixin
+        ConsistentOptions scope = new ConsistentOptions();
 
         Failover() {
             super(DesiredStateVerb.FAILOVER);
@@ -55,9 +58,10 @@ class PlanCommand extends MirrorVerb {
         @Override
         int run() {
             if (!consistent) {
+                scope.requireNone(Optional.empty());
                 return super.run();
             }
-            ConsistentPlan plan = new ConsistentPlan(mirror, topics.patterns());
+            ConsistentPlan plan = scope.plan(mirror, topics.patterns(), Optional.empty());
             try (Destination destination = openReadable(Optional.of(mirror))) {
                 return print(new ConsistentRun(this, destination, plan, SURVEY_TIMEOUT, false).preview());
             }

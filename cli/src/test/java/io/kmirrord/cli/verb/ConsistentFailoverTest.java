@@ -67,7 +67,11 @@ final class ConsistentFailoverTest {
     private final FakeCluster cluster = west();
 
     @BeforeEach
-    void enable() {
+    void setUp() {
+        enable(cluster);
+    }
+
+    static void enable(FakeCluster cluster) {
         cluster.state.seed(new StateRecord(
                 new RecordKey.Mirror("west", 2, "op-0"),
                 new RecordValue.Mirror(
@@ -218,7 +222,7 @@ final class ConsistentFailoverTest {
                     ExitCode.REFUSED,
                     "nothing was changed: orders-1 lags",
                     "catch up",
-                    "--topics",
+                    "--exclude",
                     "`mirrorctl failover west` remains available");
         }
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();

@@ -46,7 +46,7 @@ public final class ConsistentMirror implements AutoCloseable {
     }
 
     /** Serves a request. Does not block. */
-    public void serve(RecordKey.Request key, DaemonRequest.ConsistentFailover request) {
+    public void serve(RecordKey.Request key, DaemonRequest.ScopedFailover request) {
         running()
                 .ifPresent(parts -> parts.thread()
                         .soon(new Task(
@@ -59,6 +59,11 @@ public final class ConsistentMirror implements AutoCloseable {
     /** Returns when a recovery point was last found; empty unless the mirror is recorded. */
     public synchronized Optional<Coordinated.Round> lastSearch() {
         return running == null ? Optional.empty() : running.supervisor().lastSearch();
+    }
+
+    /** Returns {@link Coordinated#pointAgeMs}. */
+    public synchronized long pointAgeMs() {
+        return running == null ? -1 : running.supervisor().pointAgeMs();
     }
 
     private synchronized Optional<Running> running() {

@@ -2,11 +2,15 @@
 package io.kmirrord.daemon.consistent;
 
 import io.kmirrord.bridge.wire.JournalTopics;
+import io.kmirrord.daemon.consistent.journal.CleanerLimits;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Journal;
 import io.kmirrord.daemon.consistent.journal.LogScanner;
 import io.kmirrord.daemon.consistent.journal.Scope;
+import io.kmirrord.daemon.consistent.plan.Links;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
+import io.kmirrord.daemon.consistent.plan.Outline;
+import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.DestinationClient;
@@ -14,50 +18,105 @@ import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.kafka.Answers;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 
 /** Makes, stores and finds the decisions of a mirror. Blocks, and fails with {@link NoAnswerException} if the destination does. */
-record Decisions(MirrorCalls calls, Clients clients, Journal journal) {
+record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLimits limits) {
     private static final int MOST_GROUPS_NAMED = 20;
 
     /** By how much the clocks of two coordinators may differ. */
     private static final long CLOCKS_MS = 300_000;
 
-    /** Decides for topics that are not stopped, and changes nothing. */
-    Decision preview(Scope scope, List<DesiredTopic> topics) throws NoRecoveryPoint {
+    /** For longer, the log start offsets of a mirror whose source is alive could pass the plan. */
+    private static final Duration VALID = Duration.ofSeconds(15);
+
+    /** @param decision empty if a set is blocked */
+    record Preview(RecoverySets sets, Optional<Decision> decision) {}
+
+    /**
+     * Searches for the recovery points of topics that are not stopped, and changes nothing.
+     *
+     * @param wanted see {@link Search#run}
+     */
+    Survey survey(Scope scope, List<DesiredTopic> topics, Predicate<String> wanted) throws NoRecoveryPoint {
         if (scope.settings().consistentWindowMs() == 0) {
             throw new NoRecoveryPoint("the mirror does not have " + MirrorSettings.CONSISTENT + "=true");
         }
-        checkNodes();
-        Decision decision;
         try (DestinationClient destination = open()) {
-            decision = new Search(scope, topics, journal, destination.client()).decide(calls::nowMs);
+            LocalLogs logs = new LocalLogs(scope, topics, journal, limits, destination.client());
+            return new Search(scope, logs, journal.read(destination.client())).run(wanted, journal.refusal());
         }
+    }
+
+    /**
+     * Decides, and changes nothing.
+     *
+     * @param explain adds to the reason of a set
+     */
+    Preview preview(Scope scope, Survey survey, UnaryOperator<String> explain) throws NoRecoveryPoint {
+        checkNodes();
+        if (survey.points().isEmpty()) {
+            return new Preview(survey.sets((point, set) -> Optional.empty(), explain), Optional.empty());
+        }
+        Decision decision = survey.decision(scope, calls.nowMs() + VALID.toMillis());
         Failover failover = failover(decision);
-        Optional<String> oversized = failover.oversized(topics);
+        Optional<String> oversized = failover.oversized(scope.running().stream()
+                .filter(topic -> decision.topics().containsKey(topic.topic()))
+                .toList());
         if (oversized.isPresent()) {
             throw new NoRecoveryPoint("the plan for topic '" + oversized.get() + "' exceeds the " + RecordSize.MAX_BYTES
                     + " bytes of a state record; accepted: about 10,000 partitions in one topic");
         }
         GroupReset.Changes changes = failover.groups().changes(decision, scope);
-        if (changes.obstacle().isPresent()) {
-            throw new NoRecoveryPoint(changes.obstacle().get());
-        }
+        Map<String, Set<String>> topicsByGroup = decision.offsets().stream()
+                .collect(Collectors.groupingBy(
+                        Decision.Offset::group, Collectors.mapping(Decision.Offset::topic, Collectors.toSet())));
+        RecoverySets sets = survey.sets(
+                (point, set) -> GroupReset.obstacle(activeIn(point, set, changes.active(), topicsByGroup)), explain);
         List<String> unknown = changes.deletions().keySet().stream()
                 .filter(group -> !decision.groups().contains(group))
                 .sorted()
                 .limit(MOST_GROUPS_NAMED)
                 .map(group -> "group " + Printable.shortLine(group)
-                        + ", which is newer than the journal and loses its offsets")
+                        + ", which is newer than the recovery point and loses its offsets")
                 .toList();
-        return decision.changing(changes.count(), unknown);
+        return new Preview(
+                sets,
+                Optional.of(decision.changing(changes.count(), unknown))
+                        .filter(all -> sets.blocked().isEmpty()));
+    }
+
+    /** Returns the active groups that use a set. One without an offset in the plan counts for every set of the point. */
+    private static Set<String> activeIn(
+            Verdict.Point point, Links.TopicSet set, Set<String> active, Map<String, Set<String>> topicsByGroup) {
+        return active.stream()
+                .filter(group -> set.groups().contains(group)
+                        || Optional.ofNullable(topicsByGroup.get(group))
+                                .map(topics -> !Collections.disjoint(topics, set.topics()))
+                                .orElseGet(() -> point.plan().groups().contains(group)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the newest recording, unless the journal has a refusal, whose record a continuation would meet again. */
+    Optional<Outline> lastRecording() {
+        try (DestinationClient destination = open()) {
+            return journal.read(destination.client()).outlines().stream()
+                    .findFirst()
+                    .filter(any -> journal.refusal().isEmpty());
+        }
     }
 
     Failover failover(Decision decision) {

@@ -4,21 +4,25 @@ package io.kmirrord.daemon.consistent;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Scope;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
+import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
+import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,14 +39,14 @@ final class FailoverRequest {
     private final MirrorCalls calls;
     private final Supervisor supervisor;
     private final RecordKey.Request key;
-    private final ConsistentFailover request;
+    private final ScopedFailover request;
     private final long patientUntilMs;
     private @Nullable Failover failover;
 
     /** Whether logs may have changed, after which no outcome may say otherwise. */
     private boolean started;
 
-    FailoverRequest(MirrorCalls calls, Supervisor supervisor, RecordKey.Request key, ConsistentFailover request) {
+    FailoverRequest(MirrorCalls calls, Supervisor supervisor, RecordKey.Request key, ScopedFailover request) {
         this.calls = calls;
         this.supervisor = supervisor;
         this.key = key;
@@ -66,7 +70,7 @@ final class FailoverRequest {
             }
             waitsFor = waiting.get();
         } catch (NoRecoveryPoint e) {
-            return giveUp(supervisor.explain(e));
+            return giveUp(supervisor.explain(e.reason()));
         } catch (NoAnswerException e) {
             waitsFor = String.valueOf(e.getMessage());
             pause = RETRY;
@@ -114,7 +118,10 @@ final class FailoverRequest {
 
     /** Returns the failover to carry out; empty if the request has its outcome without one. */
     private Optional<Failover> begin(Scope scope) throws NoRecoveryPoint {
-        List<DesiredTopic> selected = selected(scope);
+        Predicate<String> wanted = wanted();
+        List<DesiredTopic> selected = scope.topics().values().stream()
+                .filter(topic -> wanted.test(topic.topic()))
+                .toList();
         Optional<DesiredTopic> waiting =
                 selected.stream().filter(Failover::isWaiting).findFirst();
         List<DesiredTopic> running = selected.stream()
@@ -132,9 +139,19 @@ final class FailoverRequest {
         if (scope.topics().values().stream().anyMatch(Failover::isWaiting)) {
             throw new NoRecoveryPoint("a consistent failover of other topics is in progress");
         }
-        Decision decision = supervisor.decisions.preview(scope, running);
+        Survey survey = supervisor.decisions.survey(scope, running, wanted);
+        awaitDestination(survey);
+        Decisions.Preview preview = supervisor.decisions.preview(scope, survey, supervisor::explain);
+        Map<String, String> details = new HashMap<>(preview.sets().details());
+        Decision decision = preview.decision().orElse(null);
+        if (decision == null || (!request.preview() && preview.sets().confirmLoss() > request.confirmedOffsets())) {
+            details.put("code", ConsistentFailover.NO_RECOVERY_POINT);
+            calls.answer(key, new Outcome(false, Printable.line(preview.sets().refusal()), -1, 0, details));
+            return Optional.empty();
+        }
         if (request.preview()) {
-            return done(decision.point().details());
+            details.putAll(decision.point().details());
+            return done(details);
         }
         if (isLate() || !calls.state().readOwn(view -> view.get(key)).isPresent()) {
             throw new NoRecoveryPoint("the request expired or was withdrawn during the planning");
@@ -144,16 +161,31 @@ final class FailoverRequest {
         return Optional.of(supervisor.start(stored));
     }
 
-    private List<DesiredTopic> selected(Scope scope) throws NoRecoveryPoint {
-        TopicPatterns patterns;
+    /** Has the search repeated while a leader election, or a topic that is starting, may change its result. */
+    private void awaitDestination(Survey survey) {
+        if (!request.preview() && !survey.preparing().isEmpty() && supervisor.isRecording()) {
+            throw new NoAnswerException(
+                    "these topics have not started to replicate yet: " + NameList.of(survey.preparing()));
+        }
+        // In time to respond with the sets.
+        if (calls.nowMs() + PATIENCE_MS / 4 < Math.min(patientUntilMs, request.expiresMs() - MARGIN_MS)) {
+            survey.blocked().stream()
+                    .filter(Verdict.Blocked::undecided)
+                    .findFirst()
+                    .ifPresent(blocked -> {
+                        throw new NoAnswerException(blocked.reason());
+                    });
+        }
+    }
+
+    private Predicate<String> wanted() throws NoRecoveryPoint {
         try {
-            patterns = TopicPatterns.parse(request.topics());
+            TopicPatterns patterns = TopicPatterns.parse(request.topics());
+            TopicPatterns excludes = TopicPatterns.parse(request.excludes());
+            return topic -> (patterns.isEmpty() || patterns.matches(topic)) && !excludes.matches(topic);
         } catch (IllegalArgumentException e) {
             throw new NoRecoveryPoint(String.valueOf(e.getMessage()));
         }
-        return scope.topics().values().stream()
-                .filter(topic -> patterns.isEmpty() || patterns.matches(topic.topic()))
-                .toList();
     }
 
     /** Responds for topics that are all stopped. */

@@ -66,11 +66,15 @@ record GroupReset(
         }
 
         Optional<String> obstacle() {
-            return active.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("groups have active members on the destination: " + NameList.of(active)
-                            + ". Stop these applications, or add the groups to groups.exclude");
+            return GroupReset.obstacle(active);
         }
+    }
+
+    static Optional<String> obstacle(Set<String> active) {
+        return active.isEmpty()
+                ? Optional.empty()
+                : Optional.of("groups have active members on the destination: " + NameList.of(active)
+                        + ". Stop these applications, or add the groups to groups.exclude");
     }
 
     Changes changes(Decision decision, Scope scope) {
@@ -108,7 +112,7 @@ record GroupReset(
                         .put(
                                 group,
                                 offsets.keySet().stream()
-                                        .filter(partition -> decision.topics().containsKey(partition.topic()))
+                                        .filter(decision::hasTarget)
                                         .collect(Collectors.toCollection(HashSet::new))));
         for (Decision.Offset wanted : decision.offsets()) {
             TopicPartition partition = new TopicPartition(wanted.topic(), wanted.partition());

@@ -3,36 +3,35 @@ package io.kmirrord.daemon.consistent;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.consistent.journal.CleanerLimits;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Journal;
-import io.kmirrord.daemon.consistent.journal.LogScanner;
 import io.kmirrord.daemon.consistent.journal.Recorder;
 import io.kmirrord.daemon.consistent.journal.Scope;
-import io.kmirrord.daemon.consistent.journal.Window;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
+import io.kmirrord.daemon.consistent.plan.Outline;
+import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.LastSuccess;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
-import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.RecoverySearch;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +51,9 @@ final class Supervisor implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final Duration SEARCH_RETRY = Duration.ofSeconds(5);
 
+    /** Longer than a round of 50,000 partitions. */
+    private static final Duration RECENT = Duration.ofSeconds(8);
+
     /** Keeps slow searches from loading the brokers, and from delaying a request. */
     private static final int PAUSE_PER_SEARCH = 9;
 
@@ -65,24 +67,35 @@ final class Supervisor implements AutoCloseable {
     private volatile @Nullable Recorder recorder;
     private volatile boolean closed;
     private volatile Duration length = Duration.ZERO;
-    private long searchNanos;
-    private @Nullable Failover failover;
-    private @Nullable Seen seen;
 
-    /** The destination's end offsets at the first search after a round. */
-    private record Seen(long roundNanos, Map<TopicPartition, Long> ends) {}
+    /** Wall clock time of the oldest among the sets' newest points; 0 if a set has none. */
+    private volatile long pointMs;
+
+    /** When the next search is due, and when news may start it earlier. */
+    private long searchNanos;
+
+    private long restedNanos;
+    private boolean news;
+    private @Nullable Failover failover;
 
     Supervisor(MirrorCalls calls, Clients clients, Runnable discoverSoon) {
         this.calls = calls;
         this.discoverSoon = discoverSoon;
         Journal journal = new Journal(calls.mirror(), clients.destination(), clients.admin());
-        window = new Window(calls.mirror(), journal, calls.parts().controller());
-        decisions = new Decisions(calls, clients, journal);
+        CleanerLimits limits = new CleanerLimits(calls.mirror(), calls.parts().controller());
+        window = new Window(calls.mirror(), new Disk(journal, limits, clients.admin()));
+        decisions = new Decisions(calls, clients, journal, limits);
     }
 
     /** Returns when a recovery point was last found; empty unless the mirror is recorded. Thread-safe. */
     Optional<Coordinated.Round> lastSearch() {
         return recorder == null ? Optional.empty() : Optional.of(found.round(length));
+    }
+
+    /** Returns {@link Coordinated#pointAgeMs}. Thread-safe. */
+    long pointAgeMs() {
+        long atMs = pointMs;
+        return recorder == null || atMs == 0 ? -1 : Math.max(0, calls.nowMs() - atMs);
     }
 
     Optional<Scope> scope() {
@@ -147,69 +160,98 @@ final class Supervisor implements AutoCloseable {
         if (recorder != null && recorder.isClosed()) {
             stopRecorder();
         }
-        if (recorder == null) {
-            calls.state()
-                    .write(List.of(new StateRecord(
-                            new RecordKey.SyncReport(
-                                    calls.mirror(), IN_USE, calls.state().nodeId()),
-                            new RecordValue.SyncReport(List.of(), Map.of(), calls.nowMs()))));
-            recorder = new Recorder(calls, decisions.clients().sources(), decisions.journal(), window, discoverSoon);
-            searchNanos = System.nanoTime() + SEARCH_RETRY.toNanos();
-            if (closed) {
-                close();
-            }
+        Recorder running = recorder != null ? recorder : startRecorder();
+        news |= running.takeNews();
+        long nowNanos = System.nanoTime();
+        if (nowNanos - searchNanos >= 0 || (news && nowNanos - restedNanos >= 0)) {
+            news = false;
+            search(scope, running);
         }
-        if (recorder.takeRefused() || System.nanoTime() - searchNanos >= 0) {
-            search(scope);
-        }
-        window.move(length);
     }
 
-    private void search(Scope scope) {
-        long startNanos = System.nanoTime();
-        List<Skipped> findings = List.of();
+    private Recorder startRecorder() {
+        calls.state()
+                .write(List.of(new StateRecord(
+                        new RecordKey.SyncReport(
+                                calls.mirror(), IN_USE, calls.state().nodeId()),
+                        new RecordValue.SyncReport(List.of(), Map.of(), calls.nowMs()))));
+        Optional<Outline> last = Optional.empty();
         try {
-            checkWindowMoves(scope);
-            decisions.preview(scope, scope.running());
-            found.started(startNanos);
+            last = decisions.lastRecording();
+        } catch (NoAnswerException e) {
+            LOG.warn(
+                    "mirror {}: a new recording starts, because the last one cannot be read: {}",
+                    calls.mirror(),
+                    e.getMessage());
+        }
+        Recorder started = new Recorder(
+                calls, decisions.clients().sources(), decisions.journal(), decisions.limits(), discoverSoon, last);
+        recorder = started;
+        restedNanos = System.nanoTime();
+        searchNanos = restedNanos + (last.isPresent() ? 0 : SEARCH_RETRY.toNanos());
+        if (closed) {
+            close();
+        }
+        return started;
+    }
+
+    private void search(Scope scope, Recorder running) {
+        long startNanos = System.nanoTime();
+        long recordedMs = running.roundMs();
+        Duration pause = Duration.ofMillis(
+                Math.min(length.toMillis(), scope.settings().groups().intervalMs()));
+        List<Skipped> findings = new ArrayList<>();
+        try {
+            Survey survey = decisions.survey(scope, scope.running(), topic -> true);
+            pointMs = survey.blocked().isEmpty() ? pointMs(survey, recordedMs) : 0;
+            Window.Moved moved = move(scope, survey);
+            RecoverySets sets = decisions.preview(scope, survey, this::explain).sets();
+            findings.addAll(RecoverySearch.report(calls.mirror(), sets, moved.warning()));
+            if (sets.blocked().isEmpty()) {
+                found.started(startNanos);
+            }
+            pause = moved.waiting() ? IDLE : pause;
         } catch (NoRecoveryPoint | NoAnswerException e) {
-            findings = List.of(new Skipped("mirror", calls.mirror(), ConsistentFailover.NO_RECOVERY_POINT, explain(e)));
+            findings.add(new Skipped(
+                    "mirror",
+                    calls.mirror(),
+                    ConsistentFailover.NO_RECOVERY_POINT,
+                    explain(String.valueOf(e.getMessage()))));
         }
         long endNanos = System.nanoTime();
-        searchNanos = endNanos
-                + Math.max(
-                        (findings.isEmpty() ? length : SEARCH_RETRY).toNanos(),
-                        PAUSE_PER_SEARCH * (endNanos - startNanos));
+        restedNanos = endNanos + PAUSE_PER_SEARCH * (endNanos - startNanos);
+        long dueNanos =
+                startNanos + Math.min(pause.toNanos(), findings.isEmpty() ? Long.MAX_VALUE : SEARCH_RETRY.toNanos());
+        searchNanos = dueNanos - restedNanos > 0 ? dueNanos : restedNanos;
         new ReportWriter(calls.state(), RecoveryPoint.SUBJECT).skipped(reports(RecoveryPoint.SUBJECT), findings);
     }
 
-    /**
-     * A journal may stand still with the source. If records arrive nevertheless, its recovery point only seems usable for as long as
-     * no transaction is among them, and compaction is held back without limit.
-     */
-    private void checkWindowMoves(Scope scope) throws NoRecoveryPoint {
-        Optional<String> stuck = window.problem();
-        if (stuck.isPresent()) {
-            throw new NoRecoveryPoint("compaction is held back: " + stuck.get());
-        }
-        long roundNanos = window.newestNanos();
-        Set<TopicPartition> partitions = new HashSet<>(scope.states().keySet());
-        partitions.removeIf(partition ->
-                Objects.requireNonNull(scope.topics().get(partition.topic())).state() == Desired.STOPPED);
-        Map<TopicPartition, Long> ends = LogScanner.response(
-                Journal.DESTINATION, calls.parts().destination().ends(partitions));
-        Seen before = seen;
-        if (before == null || before.roundNanos() != roundNanos) {
-            seen = new Seen(roundNanos, ends);
-        } else if (ends.entrySet().stream()
-                .anyMatch(end -> end.getValue() > before.ends().getOrDefault(end.getKey(), Long.MAX_VALUE))) {
-            throw new NoRecoveryPoint("records were replicated after the journal's last recovery point");
+    /** The rounds of an idle source are not written, but they confirm the last one. */
+    private static long pointMs(Survey survey, long recordedMs) {
+        long lastMs = survey.newest().map(outline -> outline.last().lastMs()).orElse(0L);
+        return survey.points().stream()
+                .map(Verdict.Point::plan)
+                .mapToLong(plan -> plan.roundMs() == lastMs ? Math.max(lastMs, recordedMs) : plan.roundMs())
+                .min()
+                .orElse(0);
+    }
+
+    private Window.Moved move(Scope scope, Survey survey) throws NoRecoveryPoint {
+        try {
+            return window.move(scope, survey, isRecording(), calls.nowMs());
+        } catch (NoAnswerException e) {
+            throw new NoRecoveryPoint("compaction is held back: " + e.getMessage());
         }
     }
 
+    /** Returns whether the source has just responded to the recorder. */
+    boolean isRecording() {
+        Recorder running = recorder;
+        return running != null && running.problem().isEmpty() && calls.nowMs() - running.roundMs() < RECENT.toMillis();
+    }
+
     /** Returns the reason for a refusal, with the recorder's problem, which is often the cause. */
-    String explain(Exception refusal) {
-        String reason = String.valueOf(refusal.getMessage());
+    String explain(String reason) {
         return reason
                 + Optional.ofNullable(recorder)
                         .flatMap(Recorder::problem)
@@ -228,7 +270,9 @@ final class Supervisor implements AutoCloseable {
         if (inUse.isEmpty()) {
             return;
         }
-        window.release(scope);
+        decisions.journal().delete();
+        decisions.limits().remove(scope.topics().values());
+        pointMs = 0;
         calls.state()
                 .write(Stream.concat(reports(RecoveryPoint.SUBJECT).keySet().stream(), inUse.keySet().stream())
                         .map(key -> new StateRecord(key, null))

@@ -6,6 +6,7 @@ import static io.kmirrord.daemon.consistent.journal.Journal.DESTINATION;
 import io.kmirrord.daemon.consistent.journal.InternalRecords;
 import io.kmirrord.daemon.consistent.journal.LogScanner;
 import io.kmirrord.daemon.consistent.journal.UnreadableRecord;
+import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.consistent.plan.Tail;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.protocol.ClusterMetadata;
@@ -14,53 +15,45 @@ import io.kmirrord.protocol.WireClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * Reads the ends of the destination's logs. Blocks, and fails with {@link NoAnswerException}, or with
- * {@link UnreadableRecord} at a transaction marker of an unknown version.
+ * Reads the ends of the destination's logs. Blocks, and fails with {@link NoAnswerException}.
  *
- * @param ends the high watermarks at which to stop
+ * @param ends the high watermarks at which to stop; a partition without one counts as empty
  */
 record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartition, Long> ends) {
     /** A stuck journal, or a transaction that never ends, would have hours of data read again and again. */
-    private static final Duration MOST_TIME = Duration.ofSeconds(60);
+    static final Duration MOST_TIME = Duration.ofSeconds(60);
 
     private static final int MOST_MARKERS = 1_000_000;
 
-    /** Reads each partition from an offset on, or from its log start offset if that is higher. */
-    Map<TopicPartition, Tail> read(Map<TopicPartition, Long> from) {
+    /** Reads each partition from the start of its range, or from its log start offset if that is higher. */
+    Map<TopicPartition, Tail> read(Map<TopicPartition, Tail.Range> ranges) throws NoRecoveryPoint {
         Map<TopicPartition, Long> starts = LogScanner.response(
-                DESTINATION, LogScanner.offsets(DESTINATION, client, from.keySet(), OffsetSpec.earliest()));
+                DESTINATION,
+                LogScanner.offsets(
+                        DESTINATION,
+                        client,
+                        ranges.keySet().stream().filter(ends::containsKey).toList(),
+                        OffsetSpec.earliest()));
         Map<TopicPartition, Builder> builders = new HashMap<>();
-        Map<TopicPartition, Long> positions = new HashMap<>();
-        from.forEach((partition, offset) -> {
-            Builder builder = new Builder(
-                    Objects.requireNonNull(starts.get(partition)), offset, Objects.requireNonNull(ends.get(partition)));
-            builders.put(partition, builder);
-            if (!builder.isComplete()) {
-                positions.put(partition, builder.next);
-            }
-        });
-        try (LogScanner scanner = new LogScanner(DESTINATION, client, metadata, positions)) {
-            long deadlineNanos = System.nanoTime() + MOST_TIME.toNanos();
-            AtomicInteger markers = new AtomicInteger();
-            scanner.read((partition, batch) -> {
-                Builder builder = Objects.requireNonNull(builders.get(partition));
-                builder.take(partition, batch);
-                if (markers.addAndGet(batch.isControlBatch() ? 1 : 0) > MOST_MARKERS
-                        || System.nanoTime() - deadlineNanos > 0) {
-                    throw new NoAnswerException("the recovery point is too far back, at offset " + builder.from
-                            + " of partition "
-                            + partition + "; accepted: " + MOST_MARKERS + " markers and " + MOST_TIME.toSeconds()
-                            + " s of reading. Check the source for a hanging transaction");
-                }
-            });
+        ranges.forEach((partition, range) -> builders.put(
+                partition, new Builder(starts.getOrDefault(partition, 0L), range, ends.getOrDefault(partition, 0L))));
+        long deadlineNanos = System.nanoTime() + MOST_TIME.toNanos();
+        try {
+            // A second pass follows a skip.
+            scan(builders, deadlineNanos);
+            scan(builders, deadlineNanos);
+        } catch (UnreadableRecord e) {
+            throw new NoRecoveryPoint(e.reason());
         }
         Map<TopicPartition, Tail> tails = new HashMap<>();
         builders.forEach((partition, builder) -> {
@@ -72,25 +65,71 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
         return tails;
     }
 
-    /** Condenses the batches of one partition. */
+    private void scan(Map<TopicPartition, Builder> builders, long deadlineNanos) throws NoRecoveryPoint {
+        Map<TopicPartition, Long> positions = new HashMap<>();
+        builders.forEach((partition, builder) -> {
+            if (!builder.isComplete()) {
+                positions.put(partition, builder.next());
+            }
+        });
+        Set<TopicPartition> unfinished = new HashSet<>();
+        try (LogScanner scanner = new LogScanner(DESTINATION, client, metadata, positions)) {
+            AtomicInteger markers = new AtomicInteger();
+            scanner.read((partition, batch) -> {
+                Builder builder = Objects.requireNonNull(builders.get(partition));
+                builder.take(partition, batch);
+                if (builder.isComplete() || builder.next() > batch.nextOffset()) {
+                    scanner.finish(partition);
+                } else if (markers.addAndGet(batch.isControlBatch() ? 1 : 0) > MOST_MARKERS
+                        || System.nanoTime() - deadlineNanos > 0) {
+                    unfinished.add(partition);
+                    scanner.finish(partition);
+                }
+            });
+        }
+        for (TopicPartition partition : unfinished) {
+            throw new NoRecoveryPoint(
+                    "the recovery point is too far back, at offset " + positions.get(partition) + " of partition "
+                            + partition + "; accepted: " + MOST_MARKERS + " markers and " + MOST_TIME.toSeconds()
+                            + " s of reading. Check the source for a hanging transaction");
+        }
+    }
+
+    /**
+     * Condenses the batches of one partition. Beyond the range that the journal describes, every transaction is undone, so it soon
+     * looks only for the next COMMIT marker.
+     */
     static final class Builder {
         private final long logStart;
-        private final long end;
+        private final Tail.Range range;
+        private final long highWatermark;
         private final Map<Long, Open> open = new HashMap<>();
         private final List<Tail.Committed> commits = new ArrayList<>();
         private long from;
         private boolean gap;
+        private long hole = -1;
         private long next;
+        private long end;
         private int epoch = -1;
+        private boolean examines = true;
+        private long firstLaterMs = -1;
 
         private record Open(long first, long last) {}
 
-        Builder(long logStart, long wanted, long end) {
+        Builder(long logStart, Tail.Range range, long highWatermark) {
             this.logStart = logStart;
-            this.end = end;
-            from = Math.max(logStart, wanted);
-            gap = logStart > wanted;
+            this.range = range;
+            this.highWatermark = highWatermark;
+            from = Math.max(logStart, range.from());
+            gap = logStart > range.from();
             next = from;
+            end = highWatermark;
+            skip();
+        }
+
+        /** Returns the offset to read next. */
+        long next() {
+            return next;
         }
 
         boolean isComplete() {
@@ -101,23 +140,21 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
             if (isComplete()) {
                 return;
             }
-            if (!LogScanner.isComplete(next, batch)) {
+            if (!LogScanner.isComplete(next, batch) && next < range.needed()) {
+                hole = hole < 0 ? next : hole;
                 gap = true;
                 from = LogScanner.isComplete(batch.baseOffset(), batch) ? batch.baseOffset() : batch.nextOffset();
+            } else if (!LogScanner.isComplete(next, batch)) {
+                examines = false;
             }
-            if (batch.isControlBatch()) {
-                Open ended = open.remove(batch.producerId());
-                if (ended != null && batch.baseOffset() < end && InternalRecords.isCommit(partition, batch)) {
-                    commits.add(new Tail.Committed(
-                            batch.producerId(),
-                            batch.producerEpoch(),
-                            batch.maxTimestamp(),
-                            ended.first(),
-                            ended.last(),
-                            batch.baseOffset(),
-                            epoch));
+            if (batch.isControlBatch() && !examines) {
+                if (InternalRecords.isCommit(partition, batch)) {
+                    end = next;
+                    return;
                 }
-            } else if (batch.isTransactional()) {
+            } else if (batch.isControlBatch()) {
+                takeMarker(partition, batch);
+            } else if (batch.isTransactional() && examines) {
                 open.merge(
                         batch.producerId(),
                         new Open(batch.baseOffset(), batch.lastOffset()),
@@ -125,10 +162,38 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
             }
             epoch = batch.partitionLeaderEpoch();
             next = batch.nextOffset();
+            skip();
+        }
+
+        private void takeMarker(TopicPartition partition, RecordBatch batch) {
+            Open ended = open.remove(batch.producerId());
+            if (ended == null || batch.baseOffset() >= end || !InternalRecords.isCommit(partition, batch)) {
+                return;
+            }
+            commits.add(new Tail.Committed(
+                    batch.producerId(),
+                    batch.producerEpoch(),
+                    batch.maxTimestamp(),
+                    ended.first(),
+                    ended.last(),
+                    batch.baseOffset(),
+                    epoch));
+            if (batch.baseOffset() >= range.needed()) {
+                firstLaterMs = firstLaterMs < 0 ? batch.maxTimestamp() : firstLaterMs;
+                examines = batch.maxTimestamp() - firstLaterMs <= range.moreMs();
+            }
+        }
+
+        private void skip() {
+            if (next >= range.needed() && next < range.skipTo() && !isComplete()) {
+                next = Math.min(range.skipTo(), end);
+                examines = false;
+                epoch = -1;
+            }
         }
 
         Tail tail() {
-            return new Tail(logStart, from, gap, end, epoch, commits);
+            return new Tail(logStart, from, gap, end, epoch, commits, hole, highWatermark);
         }
     }
 }

@@ -255,7 +255,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     }
 
     @Override
-    public void serve(RecordKey.Request key, DaemonRequest.ConsistentFailover request) {
+    public void serve(RecordKey.Request key, DaemonRequest.ScopedFailover request) {
         consistent.serve(key, request);
     }
 
@@ -284,7 +284,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         rounds.forEach((subject, sync) -> last.put(subject, sync.lastSuccess()));
         consistent.lastSearch().ifPresent(search -> last.put(RecoveryPoint.SUBJECT, search));
         return new Coordinated(
-                Duration.ofNanos(System.nanoTime() - startedNanos).toMillis(), last);
+                Duration.ofNanos(System.nanoTime() - startedNanos).toMillis(), last, consistent.pointAgeMs());
     }
 
     /** Returns the findings about the ISR of the mirror partitions. */

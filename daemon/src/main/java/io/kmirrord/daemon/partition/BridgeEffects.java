@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import static io.kmirrord.daemon.shard.Calls.await;
+
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -48,6 +50,20 @@ final class BridgeEffects {
     CompletableFuture<Response.PartitionDescription> describe(TopicIdPartition id) {
         return bridge.send(new Request.Describe(List.of(id)), Response.Description.class)
                 .thenApply(description -> led(id, description));
+    }
+
+    /** Returns the partition's cleaner limit; {@link Long#MAX_VALUE} if it has none. */
+    CompletableFuture<Long> cleanerLimit(MirrorPartition partition) {
+        return bridge.send(
+                        new Request.DescribeCleanerLimits(List.of(partition.bridgeId())), Response.CleanerLimits.class)
+                .thenApply(limits -> limits.offsets().get(0) == Response.CleanerLimits.NONE
+                        ? Long.MAX_VALUE
+                        : limits.offsets().get(0))
+                .exceptionallyCompose(failure -> Problems.unwrap(failure) instanceof BridgeException rejected
+                                && (rejected.code() == ErrorCode.UNSUPPORTED_VERSION
+                                        || rejected.code() == ErrorCode.UNSUPPORTED_BROKER)
+                        ? CompletableFuture.completedFuture(Long.MAX_VALUE)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private static Response.PartitionDescription led(TopicIdPartition id, Response.Description description) {

@@ -54,6 +54,11 @@ final class Effects {
                 : answered(partition, effect).thenApply(Optional::of);
     }
 
+    /** See {@link BridgeEffects#cleanerLimit}. */
+    CompletableFuture<Long> cleanerLimit(MirrorPartition partition) {
+        return local.cleanerLimit(partition);
+    }
+
     /** See {@link SourceEffects#confirmTopic}. */
     CompletableFuture<Void> confirmTopic(MirrorPartition partition) {
         return source.confirmTopic(partition);

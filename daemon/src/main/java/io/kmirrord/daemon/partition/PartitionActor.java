@@ -25,6 +25,7 @@ import io.kmirrord.statemachine.StoppingStep;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.FollowedStart;
+import io.kmirrord.statemachine.settings.StreamsTopics;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Objects;
@@ -46,6 +47,9 @@ final class PartitionActor {
     private static final long PROGRESS_EVERY_MS = 1_000;
     /** While the copy stays level, whose time is noted every 15 to 20 minutes. */
     private static final long LEVEL_EVERY_MS = 300_000;
+
+    private static final Duration GAP_POLL = Duration.ofMillis(300);
+
     /** End as soon as this host is let in at the source. */
     private static final Set<FailureCode> NO_ACCESS = EnumSet.of(
             FailureCode.SOURCE_PROFILE_UNUSABLE,
@@ -67,6 +71,7 @@ final class PartitionActor {
     private CompletableFuture<Void> copyStopped = CompletableFuture.completedFuture(null);
 
     private long copyTurn;
+    private boolean waitsAtGap;
     private long reportedMs;
     private boolean reportedLevel;
     /** The tombstone retention of the source, if it was read since the copy last caught up; 0 if not. */
@@ -222,6 +227,7 @@ final class PartitionActor {
 
     private CompletableFuture<Void> stopCopy() {
         copyTurn++;
+        waitsAtGap = false;
         CopyRunner present = copy;
         if (present != null && copies != null) {
             copy = null;
@@ -255,10 +261,44 @@ final class PartitionActor {
                                             id, diverged.divergence(), diverged.detail(), diverged.offset())
                                     : new Event.EffectFailed(id, failure(problem))));
         } else if (report instanceof CopyReport.Gap gap) {
-            handle(new Event.GapFound(id, gap.end(), gap.sourceLogStart()));
+            passGap(start, gap, copyTurn, false);
         } else if (report instanceof CopyReport.Failed failed) {
             handle(new Event.EffectFailed(id, failed.failure()));
         }
+    }
+
+    /** The purges of a repartition topic follow its cleaner limit, because a recovery point needs the purged records. */
+    private boolean isLimited() {
+        return state instanceof PartitionState.Led led
+                && led.core().settings().consistentWindowMs() > 0
+                && StreamsTopics.isPurged(partition.topic());
+    }
+
+    /**
+     * The log restarts after a gap, which destroys the recovery point of its application. The coordinator permits that by raising the
+     * cleaner limit, once a new point can follow.
+     */
+    private void passGap(Effect.StartFetcher start, CopyReport.Gap gap, long mine, boolean waited) {
+        boolean fails =
+                state instanceof PartitionState.Led led && led.core().settings().onGap() == Settings.OnGap.FAIL;
+        if (!waited && (fails || !isLimited())) {
+            handle(new Event.GapFound(start.id(), gap.end(), gap.sourceLogStart()));
+            return;
+        }
+        queue.then(effects.cleanerLimit(partition), (limit, problem) -> {
+            if (mine != copyTurn) {
+                return;
+            }
+            waitsAtGap = isLimited() && (limit == null || limit < gap.end());
+            if (waitsAtGap) {
+                queue.schedule(() -> passGap(start, gap, mine, true), GAP_POLL);
+            } else if (waited) {
+                // Finds the gap again, unless the source has failed meanwhile and the recovery point is needed.
+                CompletableFuture<?> unused = start(start);
+            } else {
+                handle(new Event.GapFound(start.id(), gap.end(), gap.sourceLogStart()));
+            }
+        });
     }
 
     private void progressed(EffectId id, CopyReport.Progressed progressed) {
@@ -326,7 +366,15 @@ final class PartitionActor {
                 logStart.sourceStart(progress, age.answeredMs(), core.settings().consistentWindowMs());
         FollowedStart followed = logStart.check(
                 progress, sourceStart, core.memory(), settingSinceMs, core.settings(), nowMs.getAsLong());
-        if (followed.mayStartAt() > progress.mayStartAt()) {
+        if (followed.mayStartAt() > progress.mayStartAt() && isLimited()) {
+            long mine = copyTurn;
+            // After a failure, the next call tries again.
+            queue.then(effects.cleanerLimit(partition), (limit, problem) -> {
+                if (mine == copyTurn && limit != null && limit > progress.mayStartAt()) {
+                    present.allowLogStart(Math.min(limit, followed.mayStartAt()));
+                }
+            });
+        } else if (followed.mayStartAt() > progress.mayStartAt()) {
             present.allowLogStart(followed.mayStartAt());
         } else if (followed.mayStartAt() < 0
                 && followed.heldSinceMs() != core.memory().heldSinceMs()) {
@@ -364,7 +412,9 @@ final class PartitionActor {
                 state,
                 progress,
                 present == null ? null : present.phase(),
-                present == null ? doing : present.reason(),
+                present == null
+                        ? doing
+                        : present.reason() + (waitsAtGap ? "; waiting, to keep the consistent recovery point" : ""),
                 present == null ? 0 : present.appendedBytes(),
                 source == null ? -1 : source.sourceAwaySinceMs(),
                 source == null ? -1 : age.lagMs(nowMs.getAsLong(), source.quietMs()),

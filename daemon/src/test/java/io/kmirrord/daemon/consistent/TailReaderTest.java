@@ -50,7 +50,11 @@ class TailReaderTest {
     }
 
     private static Tail read(long logStart, long wanted, long end, RecordBatch... batches) {
-        TailReader.Builder builder = new TailReader.Builder(logStart, wanted, end);
+        return read(logStart, new Tail.Range(wanted, end, 0, 0), end, batches);
+    }
+
+    private static Tail read(long logStart, Tail.Range range, long end, RecordBatch... batches) {
+        TailReader.Builder builder = new TailReader.Builder(logStart, range, end);
         List.of(batches).forEach(batch -> builder.take(new TopicPartition("a", 1), batch));
         assertThat(builder.isComplete()).isTrue();
         return builder.tail();
@@ -71,6 +75,38 @@ class TailReaderTest {
                 records(2, 9, 7, 7),
                 marker(2, 8, ControlRecordType.COMMIT));
         assertThat(tail).isEqualTo(new Tail(0, 0, false, 8, 9, List.of(new Tail.Committed(1, EPOCH, 104, 0, 3, 4, 4))));
+    }
+
+    @Test
+    void beyondTheJournalTheTailEndsBeforeTheFirstCommitThatIsNotExamined() {
+        Tail tail = read(
+                0,
+                new Tail.Range(0, 0, -1, 0),
+                9,
+                records(1, 3, 0, 0),
+                marker(1, 1, ControlRecordType.COMMIT),
+                records(1, 4, 2, 2),
+                marker(1, 3, ControlRecordType.ABORT),
+                records(1, 5, 4, 4),
+                marker(1, 5, ControlRecordType.COMMIT));
+        assertThat(tail).returns(5L, Tail::end).returns(5, Tail::endEpoch).returns(9L, Tail::highWatermark);
+        assertThat(tail.commits()).map(Tail.Committed::marker).containsExactly(1L);
+    }
+
+    @Test
+    void recordsThatAreMissingBeyondTheJournalAreNoGap() {
+        Tail tail = read(
+                0,
+                new Tail.Range(0, 1, 1_000, 0),
+                7,
+                records(1, 3, 0, 0),
+                records(1, 3, 5, 5),
+                marker(1, 6, ControlRecordType.COMMIT));
+        assertThat(tail)
+                .returns(false, Tail::gap)
+                .returns(0L, Tail::from)
+                .returns(6L, Tail::end)
+                .returns(List.of(), Tail::commits);
     }
 
     @Test

@@ -90,7 +90,7 @@ public record Assessment(
         }
         if (!stopped) {
             // Also during an outage, when it matters most: the search does not need the source.
-            RecoverySearch.finding(evidence).ifPresent(findings::add);
+            findings.addAll(RecoverySearch.findings(evidence));
             addNodes(findings, evidence, FindingCode.BRIDGE_NOT_LINKED, true);
             addNodes(findings, evidence, FindingCode.DAEMON_DOWN, false);
         }

@@ -17,6 +17,8 @@ public enum FindingCode {
     LAGGING(Health.WARNING, "run `mirrorctl lag %s` for the trend"),
     NO_RECOVERY_POINT(
             Health.WARNING, "run `mirrorctl plan failover %s --consistent` for the current reason and its remedies"),
+    OLD_RECOVERY_POINT(
+            Health.WARNING, "run `mirrorctl plan failover %s --consistent` for the affected topics and the loss"),
     WRITTEN_AT_SOURCE(Health.WARNING, "move the producers that still write to the source"),
     DISCOVERY_STALE(Health.WARNING, "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),
     SYNC_STALE(Health.WARNING, "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),

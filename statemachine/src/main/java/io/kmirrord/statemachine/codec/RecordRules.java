@@ -81,6 +81,7 @@ record RecordRules(long writtenMs) {
             Map.entry("revision", COUNT),
             Map.entry("beat", COUNT),
             Map.entry("confirmedLoss", number(0, Long.MAX_VALUE)),
+            Map.entry("confirmedOffsets", number(-1, Long.MAX_VALUE)),
             Map.entry("seenEnds", number(0, Long.MAX_VALUE)),
             Map.entry("chosenStarts", COUNT),
             Map.entry("chosenStart", COUNT),

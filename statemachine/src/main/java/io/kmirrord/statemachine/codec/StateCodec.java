@@ -274,6 +274,11 @@ public final class StateCodec {
 
     /** Adds the fields that values of earlier releases lack. */
     private static void supplyAdded(ObjectNode value) {
+        for (JsonNode mirror : value.path("coordinated")) {
+            if (mirror instanceof ObjectNode coordinated) {
+                coordinated.putIfAbsent("pointAgeMs", LongNode.valueOf(-1));
+            }
+        }
         if (value.path("start") instanceof ObjectNode previewed) {
             supplyAdded(previewed);
         }

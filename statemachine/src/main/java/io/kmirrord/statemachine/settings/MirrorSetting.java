@@ -199,8 +199,8 @@ public final class MirrorSetting {
             60_000,
             2_000,
             600_000,
-            "How far a consistent failover can go back, and so the highest replication lag that it tolerates. Compaction and"
-                    + " deletions on the destination are delayed by at least this time");
+            "How far a consistent failover goes back without --confirm-loss. Compaction and deletions on the destination are"
+                    + " delayed by at least this time");
 
     private MirrorSetting() {}
 }

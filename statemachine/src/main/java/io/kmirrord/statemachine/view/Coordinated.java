@@ -9,8 +9,9 @@ import java.util.Map;
  *
  * @param leaseAgeMs since this daemon became the coordinator
  * @param rounds by subject: {@link #DISCOVERY} and each sync
+ * @param pointAgeMs of the newest consistent recovery point that includes all topics, on the wall clock; -1 if none is known
  */
-public record Coordinated(long leaseAgeMs, Map<String, Round> rounds) {
+public record Coordinated(long leaseAgeMs, Map<String, Round> rounds, long pointAgeMs) {
 
     /** The subject of topic discovery, here and in its {@link RecordValue.SyncReport}. */
     public static final String DISCOVERY = "topics";
@@ -25,5 +26,10 @@ public record Coordinated(long leaseAgeMs, Map<String, Round> rounds) {
 
     public Coordinated {
         rounds = Map.copyOf(rounds);
+    }
+
+    /** Creates the account of a mirror without a recovery point. */
+    public Coordinated(long leaseAgeMs, Map<String, Round> rounds) {
+        this(leaseAgeMs, rounds, -1);
     }
 }

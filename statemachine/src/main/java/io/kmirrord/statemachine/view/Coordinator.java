@@ -15,5 +15,5 @@ public interface Coordinator {
 
     void serve(RecordKey.Request key, DaemonRequest.SurveyRequest request);
 
-    void serve(RecordKey.Request key, DaemonRequest.ConsistentFailover request);
+    void serve(RecordKey.Request key, DaemonRequest.ScopedFailover request);
 }

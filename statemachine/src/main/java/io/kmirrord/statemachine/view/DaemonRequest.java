@@ -287,6 +287,30 @@ public sealed interface DaemonRequest extends RecordValue {
 
         @Override
         public void serve(RecordKey.Request key, Coordinator coordinator) {
+            coordinator.serve(
+                    key, new ScopedFailover(topics, List.of(), ScopedFailover.UNCONFIRMED, preview, expiresMs));
+        }
+    }
+
+    /**
+     * A {@link ConsistentFailover} with options that an earlier release would ignore. The details of both also have the
+     * {@link RecoverySets} of a preview, and of a rejection that a search caused.
+     *
+     * @param excludes topic names and RE2 patterns, stronger than {@code topics}
+     * @param confirmedOffsets the most offsets that a failover which needs a confirmation may truncate, or {@link #UNCONFIRMED}
+     */
+    record ScopedFailover(
+            List<String> topics, List<String> excludes, long confirmedOffsets, boolean preview, long expiresMs)
+            implements CoordinatorRequest {
+        public static final long UNCONFIRMED = -1;
+
+        public ScopedFailover {
+            topics = List.copyOf(topics);
+            excludes = List.copyOf(excludes);
+        }
+
+        @Override
+        public void serve(RecordKey.Request key, Coordinator coordinator) {
             coordinator.serve(key, this);
         }
     }

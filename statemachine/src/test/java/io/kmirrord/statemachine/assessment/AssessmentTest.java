@@ -207,6 +207,26 @@ final class AssessmentTest {
     }
 
     @Test
+    void anOldRecoveryPointIsAFindingWithItsAge() {
+        Map<String, Coordinated.Round> searched = Map.of(RecoveryPoint.SUBJECT, new Coordinated.Round(1_000, 60_000));
+        assertFinds(coordinated(new Coordinated(600_000, searched, 90_000)), Health.HEALTHY);
+        Coordinated old = new Coordinated(600_000, searched, 90_001);
+        assertThat(RecoverySearch.findings(coordinated(old)))
+                .containsExactly(
+                        new Finding(FindingCode.OLD_RECOVERY_POINT, RecoverySearch.NOT_RECORDED, 1, List.of(), 90_001));
+        for (String reason : List.of(RecoverySearch.HELD, RecoverySearch.AT_RISK)) {
+            Evidence held = new Evidence(
+                    List.of(caughtUp()),
+                    skipped(RecoveryPoint.SUBJECT, "mirror", reason, 1),
+                    old,
+                    List.of(),
+                    Samples.NOT_LISTED);
+            assertFinds(held, Health.WARNING, FindingCode.OLD_RECOVERY_POINT);
+            assertThat(RecoverySearch.findings(held)).map(Finding::reason).containsExactly(reason);
+        }
+    }
+
+    @Test
     void aNewCoordinatorHasNoEvidenceUntilARoundSucceeds() {
         assertFinds(round("groups", 5_000, -1), Health.UNKNOWN, FindingCode.SYNC_UNKNOWN);
         assertFinds(round("groups", 61_000, -1), Health.WARNING, FindingCode.SYNC_STALE);

@@ -229,6 +229,9 @@ final class StateCodecTest {
                         new RecordKey.Request("west", "r-consistent"),
                         new DaemonRequest.ConsistentFailover(List.of("orders.*"), true, 9_000)),
                 new StateRecord(
+                        new RecordKey.Request("west", "r-scoped"),
+                        new DaemonRequest.ScopedFailover(List.of("orders.*"), List.of("orders-eu"), -1, false, 9_000)),
+                new StateRecord(
                         new RecordKey.Request("west", "r-14"),
                         new DaemonRequest.PromotionCheck(List.of("orders.*"), 10_000, -1, 9_000)),
                 new StateRecord(

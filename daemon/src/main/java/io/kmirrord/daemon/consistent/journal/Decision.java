@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * A consistent failover as it is stored in the journal before any log changes. A successor continues from it, because truncation
@@ -34,6 +35,12 @@ public record Decision(
         offsets = List.copyOf(offsets);
         groups = Set.copyOf(groups);
         localGroups = Set.copyOf(localGroups);
+    }
+
+    /** Returns whether a partition has a target. Any other stops where it is, and keeps its group offsets. */
+    public boolean hasTarget(TopicPartition partition) {
+        Topic topic = topics.get(partition.topic());
+        return topic != null && topic.rewind().partitions().containsKey(partition.partition());
     }
 
     /** Returns the same for the other topics. */

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.journal;
 
+import io.kmirrord.daemon.consistent.plan.History;
 import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,39 +31,57 @@ final class EntryRules {
 
     private EntryRules() {}
 
-    /** @param first the base that starts the round's history, which may be its own */
-    static void check(Round round, Round.Base first) {
+    /** @param before the partitions of the previous base of its recording; none if it starts one */
+    static void check(Round round, List<TopicPartition> before) {
+        Round.Base base = round.base();
+        require(base != null || !before.isEmpty(), "it has no base");
         int partitions = round.ends().size();
-        long declared = 0;
-        for (Round.Topic topic : first.topics()) {
+        long declared = base == null ? before.size() : 0;
+        for (Round.Topic topic : base == null ? List.<Round.Topic>of() : base.topics()) {
             topic(topic.name());
             require(topic.id() != null, "a topic has no id");
             within("number of partitions", topic.partitions(), 1, MOST_PARTITIONS);
             declared += topic.partitions();
         }
-        within("number of end offsets", partitions, declared, Math.min(declared, MOST_PARTITIONS));
-        positions(round.ends(), partitions);
+        within("number of end offsets", partitions, Math.max(1, declared), Math.min(declared, MOST_PARTITIONS));
+        round.ends().forEach(end -> within("end offset", end, Round.UNKNOWN, MOST_LONG));
         positions(round.floors(), partitions);
         time(round.atMs());
         round.prepared().forEach(one -> check(one, partitions));
         round.completed().forEach(one -> time(one.atMs()));
-        for (Round.Commit commit : round.commits()) {
-            within("partition of the offsets log", commit.offsetLog(), 0, MOST_PARTITIONS);
-            time(commit.atMs());
-            commit.offsets().forEach(offset -> check(offset, partitions));
-            commit.outside().forEach(EntryRules::text);
-        }
-        Round.Base base = round.base();
+        round.commits().forEach(commit -> check(commit, partitions));
         if (base != null) {
-            require(base.topics().equals(first.topics()), "its topics differ from those of its recording");
-            long names =
-                    base.topics().stream().map(Round.Topic::name).distinct().count();
-            require(names == base.topics().size(), "it lists a topic twice");
+            require(extend(History.partitions(base.topics()), before), "its topics differ from those of its recording");
             positions(base.starts(), partitions);
             base.pending().forEach(one -> check(one, partitions));
             base.offsets().forEach(offset -> check(offset, partitions));
             base.localGroups().forEach(EntryRules::text);
+            Optional.ofNullable(base.absent())
+                    .ifPresent(absent -> absent.keySet().forEach(EntryRules::topic));
+            Optional.ofNullable(base.checkpoint()).ifPresent(checkpoint -> check(checkpoint, partitions));
         }
+    }
+
+    /** Returns whether partitions keep the numbers that they had before. */
+    static boolean extend(List<TopicPartition> partitions, List<TopicPartition> before) {
+        return partitions.size() >= before.size()
+                && partitions.subList(0, before.size()).equals(before);
+    }
+
+    private static void check(Round.Checkpoint checkpoint, int partitions) {
+        text(checkpoint.selection());
+        text(checkpoint.series());
+        positions(checkpoint.transactionLogs(), checkpoint.transactionLogs().size());
+        positions(checkpoint.offsetLogs(), checkpoint.offsetLogs().size());
+        within("transaction number", checkpoint.nextTransaction(), 0, MOST_LONG);
+        checkpoint.open().forEach(commit -> check(commit, partitions));
+    }
+
+    private static void check(Round.Commit commit, int partitions) {
+        within("partition of the offsets log", commit.offsetLog(), 0, MOST_PARTITIONS);
+        time(commit.atMs());
+        commit.offsets().forEach(offset -> check(offset, partitions));
+        commit.outside().forEach(EntryRules::text);
     }
 
     private static void check(Round.Transaction one, int partitions) {

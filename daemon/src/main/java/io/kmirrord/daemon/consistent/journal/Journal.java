@@ -5,7 +5,8 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.bridge.wire.JournalTopics;
 import io.kmirrord.daemon.consistent.journal.JournalFormat.Refusal;
-import io.kmirrord.daemon.consistent.plan.History;
+import io.kmirrord.daemon.consistent.plan.Round;
+import io.kmirrord.daemon.consistent.plan.Span;
 import io.kmirrord.daemon.shard.LeaseEnded;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.protocol.ClusterMetadata;
@@ -22,9 +23,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DeleteRecordsOptions;
 import org.apache.kafka.clients.admin.DeleteTopicsOptions;
@@ -37,6 +39,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
@@ -44,20 +47,19 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The journal topic of a mirror on the destination. Thread-safe; calls block, and fail with {@link NoAnswerException}. */
+/** The journal topic of a mirror on the destination. Thread-safe unless stated otherwise; calls block, and fail with {@link NoAnswerException}. */
 public final class Journal {
     public static final String DESTINATION = "the destination";
 
     /** For {@link #trim}: all records. */
     static final long END = -1;
 
-    /** For each of rounds, decisions and incomplete entries. */
+    /** For each of the index, decisions and incomplete entries. */
     static final long MOST_BYTES_IN_MEMORY = 64L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
@@ -96,14 +98,15 @@ public final class Journal {
     /** Counts as an entry, so that a journal that can be read but not written does not hide it. */
     private volatile Optional<Refusal> unstored = Optional.empty();
 
-    /**
-     * The entries of a journal.
-     *
-     * @param histories newest first; parsed on demand
-     * @param decisions oldest first
-     * @param refusal why no history may be used
-     */
-    public record Content(Supplier<List<History>> histories, List<Decision> decisions, Optional<String> refusal) {}
+    /** Confined to the caller of {@link #read}, like {@link #topicId} and {@link #position}. */
+    private Contents contents = new Contents(MOST_BYTES_IN_MEMORY);
+
+    private Uuid topicId = Uuid.ZERO_UUID;
+    private long position;
+
+    private interface RecordHandler {
+        void take(long offset, byte[] key, byte[] value);
+    }
 
     /** @param admin of the destination; not closed here */
     public Journal(String mirror, StateTopicConfig config, Admin admin) {
@@ -123,7 +126,7 @@ public final class Journal {
     }
 
     /** Deletes the records below an offset. */
-    void trim(long offset) {
+    public void trim(long offset) {
         DeleteRecordsOptions options = new DeleteRecordsOptions().timeoutMs(ADMIN_TIMEOUT_MS);
         call(
                 "trimmed",
@@ -160,59 +163,98 @@ public final class Journal {
                 "topic " + partition.topic() + " cannot be " + what + ": " + Problems.text(reason) + remedy, reason);
     }
 
-    /** Reads to the end. A journal that does not exist is empty. */
-    public Content read(WireClient destination) {
-        // First, because it can be stored and cleared while the topic is read.
-        Optional<Refusal> pending = unstored;
-        ClusterMetadata metadata =
-                LogScanner.response(DESTINATION, destination.metadata(TopicSelection.names(partition.topic())));
+    /** Reads on to the end, always on the same thread. A journal that does not exist is empty. */
+    public Contents read(WireClient destination) {
+        ClusterMetadata metadata = metadata(destination);
         ClusterMetadata.Topic topic = metadata.topic(partition.topic());
         if (topic == null || topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
-            return new Content(List::of, List.of(), pending.map(Refusal::reason));
+            restart(Uuid.ZERO_UUID);
+            return contents;
         }
-        Map<TopicPartition, Long> start = LogScanner.response(
-                DESTINATION, LogScanner.offsets(DESTINATION, destination, List.of(partition), OffsetSpec.earliest()));
+        long start = offset(destination, OffsetSpec.earliest());
         // Unlike a fetch, this fails while a new leader's high watermark is still too low, and could hide a decision.
-        LogScanner.response(
-                DESTINATION, LogScanner.offsets(DESTINATION, destination, List.of(partition), OffsetSpec.latest()));
-        JournalFormat.Reader reader = new JournalFormat.Reader(MOST_BYTES_IN_MEMORY);
-        try (LogScanner scanner = new LogScanner(DESTINATION, destination, metadata, start)) {
+        long end = offset(destination, OffsetSpec.latest());
+        if (!topic.id().equals(topicId) || end < position) {
+            restart(topic.id());
+        }
+        contents.trim(start);
+        position = Math.max(position, start);
+        scan(destination, metadata, position, Long.MAX_VALUE, contents.reader::skip, (offset, key, value) -> {
+            contents.take(offset, key, value);
+            position = offset + 1;
+        });
+        position = Math.max(position, end);
+        contents.reader
+                .takeSkipped()
+                .ifPresent(skipped -> LOG.warn(
+                        "skipped records of {} that no daemon wrote; check who has WRITE on the topic: {}",
+                        partition.topic(),
+                        skipped));
+        return contents;
+    }
+
+    private void restart(Uuid id) {
+        contents = new Contents(MOST_BYTES_IN_MEMORY);
+        topicId = id;
+        position = 0;
+    }
+
+    /** Returns why no recording may be used, in memory or as of the last {@link #read}. On the thread of that call. */
+    public Optional<String> refusal() {
+        return unstored.or(contents::refusal).map(Refusal::reason);
+    }
+
+    /** Returns the rounds of consecutive spans. */
+    public List<Round> rounds(WireClient destination, List<Span> spans) {
+        Contents.Loader loader = new Contents.Loader(spans);
+        // The index has reported what is damaged.
+        scan(
+                destination,
+                metadata(destination),
+                spans.get(0).offset(),
+                spans.get(spans.size() - 1).endOffset(),
+                damage -> {},
+                loader::take);
+        return loader.rounds();
+    }
+
+    private ClusterMetadata metadata(WireClient destination) {
+        return LogScanner.response(DESTINATION, destination.metadata(TopicSelection.names(partition.topic())));
+    }
+
+    private long offset(WireClient destination, OffsetSpec spec) {
+        return Objects.requireNonNull(
+                LogScanner.response(DESTINATION, LogScanner.offsets(DESTINATION, destination, List.of(partition), spec))
+                        .get(partition));
+    }
+
+    private void scan(
+            WireClient destination,
+            ClusterMetadata metadata,
+            long from,
+            long until,
+            Consumer<String> damaged,
+            RecordHandler handler) {
+        try (LogScanner scanner = new LogScanner(DESTINATION, destination, metadata, Map.of(partition, from))) {
             long deadlineNanos = System.nanoTime() + MOST_READING.toNanos();
             scanner.read((read, batch) -> {
                 if (System.nanoTime() - deadlineNanos > 0) {
                     throw new NoAnswerException("topic " + partition.topic() + " cannot be read within "
                             + MOST_READING.toSeconds() + " s; check that only the daemons can write to it");
                 }
-                take(reader, batch, scanner.position(partition));
+                Optional<String> damage = LogScanner.damage(batch);
+                damage.ifPresent(damaged);
+                for (Record record : damage.isEmpty() ? batch : List.<Record>of()) {
+                    // A batch that straddles the first offset is returned whole.
+                    if (record.offset() >= from) {
+                        handler.take(record.offset(), bytes(record.key()), bytes(record.value()));
+                    }
+                }
+                if (batch.nextOffset() >= until) {
+                    scanner.finish(partition);
+                }
             });
         }
-        return new Content(
-                () -> logSkipped(reader, reader.histories()),
-                logSkipped(reader, reader.decisions()),
-                pending.or(reader::refusal).map(Refusal::reason));
-    }
-
-    /** @param position a batch that straddles the log start offset is returned whole */
-    private static void take(JournalFormat.Reader reader, RecordBatch batch, long position) {
-        Optional<String> damage = LogScanner.damage(batch);
-        if (damage.isPresent()) {
-            reader.skip(damage.get());
-            return;
-        }
-        for (Record record : batch) {
-            if (record.offset() >= position) {
-                reader.take(bytes(record.key()), bytes(record.value()));
-            }
-        }
-    }
-
-    private <T> T logSkipped(JournalFormat.Reader reader, T result) {
-        reader.takeSkipped()
-                .ifPresent(skipped -> LOG.warn(
-                        "skipped records of {} that no daemon wrote; check who has WRITE on the topic: {}",
-                        partition.topic(),
-                        skipped));
-        return result;
     }
 
     private static byte[] bytes(@Nullable ByteBuffer buffer) {
@@ -251,8 +293,8 @@ public final class Journal {
         private final Producer<byte[], byte[]> producer =
                 new KafkaProducer<>(ClientSettings.journalProducer(config, JournalTopics.CLIENT_ID_PREFIX));
 
-        /** Returns the offset of the first record once all are replicated. */
-        long write(Map<String, byte[]> records) {
+        /** Returns once all records are replicated. */
+        void write(Map<String, byte[]> records) {
             List<CompletableFuture<Long>> offsets = new ArrayList<>();
             try {
                 records.forEach((key, value) -> offsets.add(send(key, value)));
@@ -262,7 +304,6 @@ public final class Journal {
             } catch (KafkaException | NoAnswerException e) {
                 throw failed("written", e instanceof NoAnswerException failed ? failed.reason() : e);
             }
-            return offsets.get(0).join();
         }
 
         private CompletableFuture<Long> send(String key, byte[] value) {

@@ -62,6 +62,7 @@ public final class LogScanner implements AutoCloseable {
         long highWatermark = -1;
 
         long target;
+        boolean finished;
 
         Cursor(TopicIdPartition partition, PartitionLeader leader, long position) {
             this.partition = partition;
@@ -154,6 +155,11 @@ public final class LogScanner implements AutoCloseable {
         return Objects.requireNonNull(cursors.get(partition)).position;
     }
 
+    /** Ends the reading of a partition after the batch at hand. For the handler of {@link #read}. */
+    public void finish(TopicPartition partition) {
+        Objects.requireNonNull(cursors.get(partition)).finished = true;
+    }
+
     /** Passes on every batch that was below its partition's high watermark when this call started, and possibly more. */
     public void read(BiConsumer<TopicPartition, RecordBatch> handler) {
         Map<Integer, List<Cursor>> brokers = new HashMap<>();
@@ -172,7 +178,9 @@ public final class LogScanner implements AutoCloseable {
             cursor.target = cursor.highWatermark;
         }
         while (true) {
-            brokers.values().removeIf(led -> led.stream().allMatch(cursor -> cursor.position >= cursor.target));
+            brokers.values()
+                    .removeIf(led ->
+                            led.stream().allMatch(cursor -> cursor.finished || cursor.position >= cursor.target));
             if (brokers.isEmpty()) {
                 return;
             }
@@ -187,6 +195,11 @@ public final class LogScanner implements AutoCloseable {
         List<CompletableFuture<List<Fetched>>> responses = new ArrayList<>();
         brokers.forEach((broker, led) -> {
             List<FetchPosition> changed = new ArrayList<>();
+            List<TopicIdPartition> removed = led.stream()
+                    .filter(cursor -> cursor.finished)
+                    .map(cursor -> cursor.partition)
+                    .toList();
+            led.removeIf(cursor -> cursor.finished);
             for (Cursor cursor : led) {
                 if (cursor.sent != cursor.position) {
                     cursor.sent = cursor.position;
@@ -195,7 +208,7 @@ public final class LogScanner implements AutoCloseable {
                 }
             }
             responses.add(sessions.computeIfAbsent(broker, id -> client.openSession(id, OPTIONS))
-                    .fetchUnthrottled(changed, List.of())
+                    .fetchUnthrottled(changed, removed)
                     .thenApply(LogScanner::copy));
         });
         boolean any = false;
@@ -227,6 +240,11 @@ public final class LogScanner implements AutoCloseable {
     }
 
     private void take(Fetched fetched, BiConsumer<TopicPartition, RecordBatch> handler) {
+        if (fetched.error() == Errors.OFFSET_OUT_OF_RANGE) {
+            throw new NoAnswerException(
+                    cluster + " no longer has offset " + position(fetched.partition()) + " of " + fetched.partition(),
+                    fetched.error().exception());
+        }
         if (fetched.error() != Errors.NONE) {
             throw failed(cluster, fetched.partition(), fetched.error());
         }
@@ -241,6 +259,9 @@ public final class LogScanner implements AutoCloseable {
                 }
                 handler.accept(fetched.partition(), batch);
                 cursor.position = batch.nextOffset();
+                if (cursor.finished) {
+                    return;
+                }
             }
         } catch (KafkaException e) {
             throw new NoAnswerException(

@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.consistent.journal;
 
 import io.kmirrord.daemon.consistent.plan.Round;
-import io.kmirrord.daemon.shard.NoAnswerException;
 import java.util.Collection;
 
 /**
@@ -34,11 +33,11 @@ final class MemoryBudget {
         return names.stream().mapToLong(name -> ENTRY_BYTES + name.length()).sum();
     }
 
-    /** @throws NoAnswerException if the budget is exceeded, which ends the recording */
+    /** @throws Discontinuity if the budget is exceeded */
     void add(long more) {
         bytes += more;
         if (bytes > Journal.MOST_BYTES_IN_MEMORY) {
-            throw new NoAnswerException("the source's " + content + " exceed " + (Journal.MOST_BYTES_IN_MEMORY >> 20)
+            throw new Discontinuity("the source's " + content + " exceed " + (Journal.MOST_BYTES_IN_MEMORY >> 20)
                     + " MiB. If this persists, check the source for hanging transactions, or narrow the mirror's topics"
                     + " and groups.include");
         }

@@ -8,8 +8,10 @@ import io.kmirrord.daemon.consistent.plan.Round.Offset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -28,13 +30,18 @@ final class OffsetsLog {
     private final Map<Writer, Open> open = new HashMap<>();
     private List<Commit> commits = new ArrayList<>();
 
+    /** The offsets that have changed since the last {@link #watch}, and between the two before. */
+    private Set<Offset.Key> changed = new HashSet<>();
+
+    private Set<Offset.Key> changedBefore = Set.of();
+
     private final MemoryBudget offsetBytes = new MemoryBudget("offsets of the mirror's groups");
     private final MemoryBudget openBytes = new MemoryBudget("offsets in open transactions");
     private final MemoryBudget roundBytes = new MemoryBudget("offset commits of one round");
 
     private record Writer(int log, long producerId) {}
 
-    private record Open(long first, List<Offset> offsets, Set<String> outside) {}
+    private record Open(List<Offset> offsets, Set<String> outside) {}
 
     /**
      * @param synced the mirror's groups. Of others only transactional commits are kept, which show what a transaction consumed
@@ -44,6 +51,17 @@ final class OffsetsLog {
         this.coverage = coverage;
         this.synced = synced;
         initial.forEach(this::apply);
+        changed.clear();
+    }
+
+    /** Continues from the open transactions of a checkpoint, before the first batch. */
+    void restore(List<Commit> stored) {
+        for (Commit one : stored) {
+            openBytes.add(bytes(one.offsets(), one.outside()));
+            open.put(
+                    new Writer(one.offsetLog(), one.producerId()),
+                    new Open(new ArrayList<>(one.offsets()), new TreeSet<>(one.outside())));
+        }
     }
 
     /** Takes the next batch of a partition of the log. */
@@ -64,11 +82,10 @@ final class OffsetsLog {
             }
         } else if (batch.isTransactional()) {
             openBytes.add(open.containsKey(writer) ? 0 : MemoryBudget.ENTRY_BYTES);
-            Open transaction = open.computeIfAbsent(
-                    writer, key -> new Open(batch.baseOffset(), new ArrayList<>(), new TreeSet<>()));
+            Open transaction = open.computeIfAbsent(writer, key -> new Open(new ArrayList<>(), new TreeSet<>()));
             for (Record record : batch) {
                 OffsetKey key = InternalRecords.offsetKey(log, record, true).orElseThrow();
-                int partition = coverage.ofTransaction(key.partition());
+                int partition = coverage.ofSource(key.partition());
                 if (partition != Coverage.NONE) {
                     Offset offset = offset(log, record, key.group(), partition);
                     openBytes.add(MemoryBudget.of(offset));
@@ -94,16 +111,16 @@ final class OffsetsLog {
     }
 
     private void takePlain(int log, RecordBatch batch) {
-        List<Offset> changed = new ArrayList<>();
+        List<Offset> applied = new ArrayList<>();
         for (Record record : batch) {
             InternalRecords.offsetKey(log, record, false)
-                    .filter(key -> coverage.ofSource(key.partition()) != Coverage.NONE && synced.test(key.group()))
+                    .filter(key -> synced.test(key.group()) && coverage.ofSource(key.partition()) != Coverage.NONE)
                     .map(key -> offset(log, record, key.group(), coverage.ofSource(key.partition())))
                     .filter(this::apply)
-                    .ifPresent(changed::add);
+                    .ifPresent(applied::add);
         }
-        if (!changed.isEmpty()) {
-            add(new Commit(log, Commit.PLAIN, (short) -1, batch.maxTimestamp(), changed, List.of()));
+        if (!applied.isEmpty()) {
+            add(new Commit(log, Commit.PLAIN, (short) -1, batch.maxTimestamp(), applied, List.of()));
         }
     }
 
@@ -117,6 +134,7 @@ final class OffsetsLog {
         if (!synced.test(offset.group())) {
             return false;
         }
+        changed.add(offset.key());
         boolean deleted = offset.offset() == Offset.DELETED;
         Offset before = deleted ? offsets.remove(offset.key()) : offsets.put(offset.key(), offset);
         offsetBytes.remove(before == null ? 0 : MemoryBudget.of(before));
@@ -132,10 +150,36 @@ final class OffsetsLog {
                 .toList();
     }
 
-    /** Returns whether a transaction that started below this offset of a partition of the log is still open. */
-    boolean isOpenBelow(int log, long offset) {
+    /** Returns the offsets of the transactions that have not ended, without an epoch or a time. */
+    List<Commit> open() {
         return open.entrySet().stream()
-                .anyMatch(one -> one.getKey().log() == log && one.getValue().first() < offset);
+                .map(one -> new Commit(
+                        one.getKey().log(),
+                        one.getKey().producerId(),
+                        (short) -1,
+                        -1,
+                        one.getValue().offsets(),
+                        List.copyOf(one.getValue().outside())))
+                .toList();
+    }
+
+    /** To be called before the offsets for {@link #differing} are requested. */
+    void watch() {
+        changedBefore = changed;
+        changed = new HashSet<>();
+    }
+
+    /** Returns an idle offset that is not as the source reported it before the last batch was read. */
+    Optional<Offset.Key> differing(List<Offset> reported) {
+        Map<Offset.Key, Long> expected = new HashMap<>();
+        reported.forEach(offset -> expected.put(offset.key(), offset.offset()));
+        return expected.entrySet().stream()
+                .filter(one -> !changed.contains(one.getKey()) && !changedBefore.contains(one.getKey()))
+                .filter(one -> Optional.ofNullable(offsets.get(one.getKey()))
+                        .filter(own -> own.offset() == one.getValue())
+                        .isEmpty())
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /** Returns what was committed since the last call. */

@@ -4,9 +4,8 @@ package io.kmirrord.daemon.consistent.journal;
 import static io.kmirrord.daemon.consistent.journal.SourceLogs.response;
 import static io.kmirrord.daemon.shard.Calls.await;
 
-import io.kmirrord.daemon.consistent.plan.Round;
+import io.kmirrord.daemon.consistent.plan.Outline;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.daemon.partition.SourceConnection;
 import io.kmirrord.daemon.shard.LeaseEnded;
@@ -14,16 +13,16 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.source.profile.ProfileException;
-import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.protocol.Backoff;
+import io.kmirrord.protocol.ChannelSecurity.Session;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -31,14 +30,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a mirror's journal on a thread of its own, one {@link Recording} after the other. Any failure, and any change of the
- * mirror's partitions, starts a new recording; the rounds of the old one remain usable, except after an
- * {@link UnreadableRecord}. Thread-safe.
+ * Writes a mirror's journal on a thread of its own. After a failure it reconnects, and continues its {@link Recording} if it can.
+ * The rounds of an earlier recording remain usable, except after an {@link UnreadableRecord}. Thread-safe.
  */
 public final class Recorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Recorder.class);
@@ -49,28 +48,44 @@ public final class Recorder implements AutoCloseable {
 
     private static final Duration REFRESH = Duration.ofSeconds(1);
     private static final Backoff BACKOFF = new Backoff(ROUND, Duration.ofSeconds(5));
-    private static final int BASES_PER_WINDOW = 4;
 
     private final MirrorCalls calls;
     private final SourceClients sources;
     private final Journal journal;
-    private final Window window;
+    private final CleanerLimits limits;
     private final Runnable discoverSoon;
     private final Thread thread;
-    private final AtomicBoolean refused = new AtomicBoolean();
+    private final AtomicBoolean news = new AtomicBoolean();
+
+    /** Confined to the thread, like {@link #pages}. */
+    private Optional<Outline> continued;
+
+    private @Nullable Pages pages;
 
     /** Not the thread's interrupt status, which is cleared while a producer closes. */
     private volatile boolean closed;
 
     private volatile Optional<String> problem = Optional.of("it is starting");
+    private volatile long roundMs;
 
-    /** Starts recording. */
-    public Recorder(MirrorCalls calls, SourceClients sources, Journal journal, Window window, Runnable discoverSoon) {
+    /**
+     * Starts recording.
+     *
+     * @param last the newest recording in the journal, of which only the newest base and the id of the last span are read
+     */
+    public Recorder(
+            MirrorCalls calls,
+            SourceClients sources,
+            Journal journal,
+            CleanerLimits limits,
+            Runnable discoverSoon,
+            Optional<Outline> last) {
         this.calls = calls;
         this.sources = sources;
         this.journal = journal;
-        this.window = window;
+        this.limits = limits;
         this.discoverSoon = discoverSoon;
+        continued = last;
         thread = Threads.daemon("kmirrord-journal-" + calls.mirror(), this::run);
         thread.start();
     }
@@ -80,9 +95,14 @@ public final class Recorder implements AutoCloseable {
         return problem;
     }
 
-    /** Returns whether a refusal was added to the journal since the last call. */
-    public boolean takeRefused() {
-        return refused.getAndSet(false);
+    /** Returns the wall clock time of the last round, which is in the journal or equal to its last one; 0 before the first. */
+    public long roundMs() {
+        return roundMs;
+    }
+
+    /** Returns whether the journal has got something since the last call that should not wait for the next periodic search. */
+    public boolean takeNews() {
+        return news.getAndSet(false);
     }
 
     /** Does not block. */
@@ -111,6 +131,9 @@ public final class Recorder implements AutoCloseable {
                 } catch (LeaseEnded e) {
                     throw e;
                 } catch (ProfileException | RuntimeException e) {
+                    if (!(e instanceof NoAnswerException || e instanceof ProfileException)) {
+                        pages = null;
+                    }
                     failures = problem.isEmpty() ? 1 : failures + 1;
                     failed(e);
                     pauseUntil(System.nanoTime()
@@ -129,8 +152,9 @@ public final class Recorder implements AutoCloseable {
         try {
             record(scope().orElseThrow(() -> new NoAnswerException("no topic is replicated")));
         } catch (UnreadableRecord e) {
+            pages = null;
             journal.refuse(e.reason());
-            refused.set(true);
+            news.set(true);
             journal.storeRefusal();
             throw new NoAnswerException(e.reason(), e);
         }
@@ -141,10 +165,7 @@ public final class Recorder implements AutoCloseable {
         if (now.equals(problem)) {
             return;
         }
-        if (e instanceof Coverage.NotReplicated) {
-            discoverSoon.run();
-        }
-        if (e instanceof NoAnswerException || e instanceof Coverage.NotReplicated || e instanceof ProfileException) {
+        if (e instanceof NoAnswerException || e instanceof Discontinuity || e instanceof ProfileException) {
             LOG.warn("mirror {}: the journal does not advance: {}; retrying", calls.mirror(), now.get());
         } else if (!Thread.currentThread().isInterrupted()) {
             LOG.error("mirror {}: the journal does not advance", calls.mirror(), e);
@@ -166,7 +187,7 @@ public final class Recorder implements AutoCloseable {
                 .filter(Scope::isRecorded);
     }
 
-    /** Records until the mirror changes. */
+    /** Records until the mirror's source settings change, or another recording takes over. */
     private void record(Scope scope) throws ProfileException {
         try (SourceConnection source = sources.open(
                         calls.mirror(),
@@ -174,155 +195,121 @@ public final class Recorder implements AutoCloseable {
                         scope.definition().sourceClusterId());
                 SourceAdmin admin =
                         source.admin(calls.mirror(), scope.settings().source())) {
-            Coverage coverage =
-                    new Coverage(scope, topics(source, response(source.client().metadata(TopicSelection.all()))));
             journal.create();
-            window.hold(
-                    coverage.topics(),
-                    coverage.numbered(response(LogScanner.offsets(
-                            SourceLogs.SOURCE, source.client(), coverage.partitions(), OffsetSpec.latest()))));
-            GroupScope synced = new GroupScope(scope.settings().groups());
-            try (Recording recording = new Recording(
-                            source.client(), admin.groups(), calls.parts().destination()::ends, coverage, synced);
+            Pages present = pages != null ? pages : start(scope, source, admin);
+            pages = present;
+            Recording recording = present.recording;
+            ClusterMetadata metadata = response(source.client().metadata(recording.wanted(scope)));
+            recording.update(scope, new SourceListing(metadata, source.profile().policy()));
+            try (Recording.Session session = recording
+                    .new Session(
+                            source.client(),
+                            metadata,
+                            admin.groups(),
+                            calls.parts().destination()::ends);
                     Journal.Writer writer = journal.writer()) {
-                new Run(scope, source, coverage, recording, writer, synced).loop();
+                loop(scope, source, admin, present, session, writer);
             }
         }
     }
 
-    private static SourceTopics topics(SourceConnection source, ClusterMetadata metadata) {
-        return SourceTopics.of(new SourceListing(metadata, source.profile().policy()));
+    private Pages start(Scope scope, SourceConnection source, SourceAdmin admin) {
+        Optional<Outline> last = continued;
+        continued = Optional.empty();
+        return pages(
+                scope,
+                last.flatMap(outline -> Recording.continuing(scope, outline))
+                        .orElseGet(() -> newRecording(scope, UUID.randomUUID().toString(), source, admin)));
     }
 
-    /** The loop of one recording. */
-    private final class Run {
-        private final UUID id = UUID.randomUUID();
-        private final SourceConnection source;
-        private final Coverage coverage;
-        private final Recording recording;
-        private final Journal.Writer writer;
-        private final GroupScope synced;
-        private Scope scope;
-        private CompletableFuture<ClusterMetadata> metadata;
-        private CompletableFuture<GroupList> listing;
-        private final Set<String> destinationGroups = new HashSet<>();
-        private long refreshedNanos = System.nanoTime();
-        private long baseNanos;
-        private long written;
-        private @Nullable Round last;
+    private Recording newRecording(Scope scope, String series, SourceConnection source, SourceAdmin admin) {
+        SourceListing all = new SourceListing(
+                response(source.client().metadata(TopicSelection.all())),
+                source.profile().policy());
+        Recording started = Recording.starting(scope, series, all, source.client(), admin.groups());
+        Map<TopicPartition, Long> ends = new LeaderOffsets(source.client(), OffsetSpec.latest())
+                .request(started.coverage.led())
+                .within(Duration.ofSeconds(5));
+        limits.removeOutdated(scope, ends, () -> journal.trim(Journal.END));
+        return started;
+    }
 
-        Run(
-                Scope scope,
-                SourceConnection source,
-                Coverage coverage,
-                Recording recording,
-                Journal.Writer writer,
-                GroupScope synced) {
-            this.scope = scope;
-            this.source = source;
-            this.coverage = coverage;
-            this.recording = recording;
-            this.writer = writer;
-            this.synced = synced;
-            metadata = metadata();
-            listing = calls.parts().groups().list(synced);
-        }
+    private Pages pages(Scope scope, Recording recording) {
+        return new Pages(
+                recording,
+                calls.parts().groups(),
+                new GroupScope(scope.settings().groups()));
+    }
 
-        void loop() {
-            long intervalNanos = Math.max(
-                    ROUND.toNanos(),
-                    ROUND_PER_PARTITION.toNanos() * coverage.partitions().size());
-            LogScanner.response(Journal.DESTINATION, listing);
-            for (long startNanos = System.nanoTime();
-                    !closed && isCurrent(startNanos);
-                    startNanos = System.nanoTime()) {
-                round(startNanos);
-                pauseUntil(startNanos + intervalNanos);
-            }
-        }
-
-        private CompletableFuture<ClusterMetadata> metadata() {
-            Set<String> names = new HashSet<>(Set.of(InternalRecords.TRANSACTIONS, InternalRecords.OFFSETS));
-            coverage.topics().forEach(topic -> names.add(topic.name()));
-            return source.client().metadata(new TopicSelection.Names(names));
-        }
-
-        /** The metadata requests also tell the client of new leaders. */
-        private boolean isCurrent(long nowNanos) {
-            if (nowNanos - refreshedNanos < REFRESH.toNanos() || !metadata.isDone()) {
-                return true;
-            }
-            Scope now = scope().orElse(null);
-            ClusterMetadata listed = response(metadata);
-            if (now == null
-                    || !now.selectsAs(scope)
-                    || !recording.isCurrent(listed)
-                    || !Coverage.topics(now, topics(source, listed)).equals(coverage.topics())) {
-                return false;
-            }
-            scope = now;
-            refreshedNanos = nowNanos;
-            metadata = metadata();
-            return true;
-        }
-
-        private void round(long nowNanos) {
-            Duration length = Duration.ofMillis(scope.settings().consistentWindowMs());
-            boolean base = last == null || nowNanos - baseNanos >= length.toNanos() / BASES_PER_WINDOW;
-            if (base && last != null && listing.isDone()) {
-                takeListing();
-            }
-            Round round = recording.next(scope::isAligned, calls.nowMs());
-            if (last == null) {
-                Optional<String> open = recording.unsettled();
-                if (open.isPresent()) {
-                    problem = Optional.of("it waits for the end of a transaction in " + open.get() + " on the source");
+    private void loop(
+            Scope first,
+            SourceConnection source,
+            SourceAdmin admin,
+            Pages written,
+            Recording.Session session,
+            Journal.Writer writer) {
+        Recording recording = written.recording;
+        Scope scope = first;
+        Set<String> limited = limits.place(scope);
+        CompletableFuture<ClusterMetadata> metadata = source.client().metadata(recording.wanted(scope));
+        long refreshedNanos = System.nanoTime();
+        written.flush(writer);
+        while (!closed) {
+            long startNanos = System.nanoTime();
+            // The metadata requests also tell the client of new leaders.
+            boolean refresh = startNanos - refreshedNanos >= REFRESH.toNanos() && metadata.isDone();
+            if (refresh) {
+                scope = scope().orElseThrow(() -> new NoAnswerException("no topic is replicated"));
+                if (!scope.settings().source().equals(first.settings().source())) {
                     return;
                 }
-                takeListing();
+                recording.update(
+                        scope,
+                        new SourceListing(response(metadata), source.profile().policy()));
+                limited = limits.place(scope);
+                metadata = source.client().metadata(recording.wanted(scope));
+                refreshedNanos = startNanos;
             }
-            if (base) {
-                round = recording.withBase(round, destinationGroups);
-                window.add(write(round), nowNanos, coverage.topics(), round.floors());
-                baseNanos = nowNanos;
-            } else if (isNew(round)) {
-                write(round);
+            // The next recording takes its positions before this one's last round, so that no transaction is between
+            // them.
+            Pages next = recording.outdated().isEmpty()
+                    ? written
+                    : pages(scope, newRecording(scope, recording.series, source, admin));
+            round(scope, limited, written, session, refresh);
+            written.flush(writer);
+            if (recording.outdated().isPresent()) {
+                LOG.info(
+                        "mirror {}: a new recording starts, because {}",
+                        calls.mirror(),
+                        recording.outdated().get());
+                pages = next;
+                return;
             }
-            window.advance(nowNanos);
             problem = Optional.empty();
-        }
-
-        /** An incomplete listing keeps the groups of the last one: a group that is not listed can lose its offsets. */
-        private void takeListing() {
-            if (!listing.isCompletedExceptionally()) {
-                if (listing.join().problems().isEmpty()) {
-                    destinationGroups.clear();
-                }
-                destinationGroups.addAll(synced.of(listing.join()));
-            }
-            listing = calls.parts().groups().list(synced);
-        }
-
-        /** The planner keeps a transaction only once the round after it is known. */
-        private boolean isNew(Round round) {
-            Round before = last;
-            return before == null
-                    || before.base() != null
-                    || hasEvents(before)
-                    || hasEvents(round)
-                    || !round.ends().equals(before.ends())
-                    || !round.floors().equals(before.floors());
-        }
-
-        private long write(Round round) {
-            last = round;
-            return writer.write(JournalFormat.records(id, written++, round));
+            roundMs = written.roundMs();
+            news.compareAndSet(false, written.takeNews());
+            pauseUntil(startNanos
+                    + Math.max(
+                            ROUND.toNanos(),
+                            ROUND_PER_PARTITION.toNanos()
+                                    * recording.coverage.partitions().size()));
         }
     }
 
-    private static boolean hasEvents(Round round) {
-        return !round.prepared().isEmpty()
-                || !round.completed().isEmpty()
-                || !round.commits().isEmpty();
+    private void round(Scope scope, Set<String> limited, Pages written, Recording.Session session, boolean withStarts) {
+        int partitions = written.recording.coverage.partitions().size();
+        Duration window = Duration.ofMillis(scope.settings().consistentWindowMs());
+        if (written.takeAuditDue(window)) {
+            session.audit();
+        }
+        written.add(
+                session.next(
+                        partition -> limited.contains(partition.topic()) && scope.isAligned(partition),
+                        withStarts || written.isEmpty(),
+                        calls.nowMs()),
+                window);
+        if (written.recording.coverage.partitions().size() > partitions) {
+            discoverSoon.run();
+        }
     }
 }

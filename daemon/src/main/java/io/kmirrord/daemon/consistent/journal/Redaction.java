@@ -81,7 +81,8 @@ final class Redaction {
                 named ? one.id() : null);
     }
 
-    private Commit of(Commit one) {
+    /** Returns a commit as it is stored. */
+    Commit of(Commit one) {
         List<Offset> offsets = one.offsets().stream()
                 .map(offset -> synced.test(offset.group())
                         ? offset

@@ -10,11 +10,14 @@ import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -64,15 +67,22 @@ public record Scope(
         return settings.consistentWindowMs() > 0 && !running().isEmpty();
     }
 
-    /** Returns whether a recording that started with another scope still reads the right source, topics and groups. */
-    boolean selectsAs(Scope other) {
-        return settings.source().equals(other.settings.source())
-                && settings.groups().includes().equals(other.settings.groups().includes())
-                && settings.groups().excludes().equals(other.settings.groups().excludes())
-                && definition.includes().equals(other.definition.includes())
-                && definition.excludes().equals(other.definition.excludes())
-                && topics.keySet().equals(other.topics.keySet())
-                && running().size() == other.running().size();
+    /** Returns the source cluster and a digest of the patterns of topics and groups. A recording lasts only while it is the same. */
+    public String selection() {
+        // No pattern has a line break or a tab.
+        String text = Stream.of(
+                        definition.includes(),
+                        definition.excludes(),
+                        settings.groups().includes(),
+                        settings.groups().excludes())
+                .map(patterns -> String.join("\t", patterns))
+                .collect(Collectors.joining("\n"));
+        return definition.sourceClusterId() + "/" + UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns whether another {@link #selection} has the same source cluster. */
+    boolean hasSourceOf(String selection) {
+        return selection.startsWith(definition.sourceClusterId() + "/");
     }
 
     /** Returns whether a partition is known to hold the source's batches and no others. */

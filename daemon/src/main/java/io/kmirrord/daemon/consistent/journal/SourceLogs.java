@@ -4,6 +4,7 @@ package io.kmirrord.daemon.consistent.journal;
 import static io.kmirrord.daemon.consistent.journal.InternalRecords.OFFSETS;
 import static io.kmirrord.daemon.consistent.journal.InternalRecords.TRANSACTIONS;
 
+import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.daemon.consistent.plan.Round.Offset;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
@@ -16,27 +17,48 @@ import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.CorruptRecordException;
+import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
-/** Reads both internal logs of a source from the present on. Confined to one thread; calls block. */
-final class SourceLogs implements AutoCloseable {
+/**
+ * Reads both internal logs of a source. It keeps its positions when a read fails, and continues from them on the next connection.
+ * Confined to one thread; calls block.
+ */
+final class SourceLogs {
     static final String SOURCE = "the source";
 
     final TransactionLog transactions;
     final OffsetsLog offsets;
-    private final LogScanner transactionScanner;
-    private final LogScanner offsetScanner;
-    private final Map<TopicPartition, Long> firstOffsetEnds;
 
-    SourceLogs(WireClient client, ClusterGroups groups, Coverage coverage, GroupScope synced) {
+    private final Map<TopicPartition, Long> transactionPositions;
+    private final Map<TopicPartition, Long> offsetPositions;
+
+    private SourceLogs(
+            Map<TopicPartition, Long> transactionPositions,
+            Map<TopicPartition, Long> offsetPositions,
+            Coverage coverage,
+            OffsetsLog offsets) {
+        this.transactionPositions = new HashMap<>(transactionPositions);
+        this.offsetPositions = new HashMap<>(offsetPositions);
+        this.offsets = offsets;
+        transactions = new TransactionLog(coverage, offsetPositions.size());
+    }
+
+    /** Starts at the present. */
+    static SourceLogs starting(WireClient client, ClusterGroups groups, Coverage coverage, GroupScope synced) {
         ClusterMetadata metadata = response(client.metadata(TopicSelection.names(TRANSACTIONS, OFFSETS)));
         List<TopicPartition> transactionLogs = partitions(metadata, TRANSACTIONS);
         List<TopicPartition> offsetLogs = partitions(metadata, OFFSETS);
@@ -53,11 +75,44 @@ final class SourceLogs implements AutoCloseable {
         stable.failed().forEach((partition, why) -> {
             throw new NoAnswerException("the source's " + partition + " cannot be read: " + why);
         });
-        firstOffsetEnds = response(LogScanner.offsets(SOURCE, client, offsetLogs, OffsetSpec.latest()));
-        transactions = new TransactionLog(coverage, offsetLogs.size());
-        offsets = new OffsetsLog(coverage, synced::means, committed(groups, coverage, synced));
-        transactionScanner = new LogScanner(SOURCE, client, metadata, from);
-        offsetScanner = new LogScanner(SOURCE, client, metadata, stable.starts());
+        List<Offset> initial = numbered(response(committed(groups, synced)), coverage);
+        return new SourceLogs(from, stable.starts(), coverage, new OffsetsLog(coverage, synced::means, initial));
+    }
+
+    /** Continues after the round of a base. */
+    static SourceLogs continuing(Round.Base base, Round.Checkpoint checkpoint, Coverage coverage, GroupScope synced) {
+        SourceLogs logs = new SourceLogs(
+                byPartition(TRANSACTIONS, checkpoint.transactionLogs()),
+                byPartition(OFFSETS, checkpoint.offsetLogs()),
+                coverage,
+                new OffsetsLog(coverage, synced::means, base.offsets()));
+        logs.transactions.restore(base.pending(), checkpoint.nextTransaction());
+        logs.offsets.restore(checkpoint.open());
+        return logs;
+    }
+
+    private static Map<TopicPartition, Long> byPartition(String topic, List<Long> positions) {
+        Map<TopicPartition, Long> byPartition = new HashMap<>();
+        positions.forEach(position -> byPartition.put(new TopicPartition(topic, byPartition.size()), position));
+        return byPartition;
+    }
+
+    private static List<Long> inOrder(Map<TopicPartition, Long> positions) {
+        return positions.entrySet().stream()
+                .sorted(Comparator.comparingInt(one -> one.getKey().partition()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    Round.Checkpoint checkpoint(String selection, String series, Redaction redaction, Round.@Nullable EntryId follows) {
+        return new Round.Checkpoint(
+                selection,
+                series,
+                inOrder(transactionPositions),
+                inOrder(offsetPositions),
+                transactions.nextNumber(),
+                offsets.open().stream().map(redaction::of).toList(),
+                follows);
     }
 
     static <T> T response(CompletableFuture<T> response) {
@@ -78,17 +133,29 @@ final class SourceLogs implements AutoCloseable {
                 .toList();
     }
 
-    /** A group that is missed here would lose its offsets if its next transaction is undone. */
-    private static List<Offset> committed(ClusterGroups groups, Coverage coverage, GroupScope synced) {
-        GroupList list = response(groups.list(synced));
-        if (!list.isComplete()) {
-            throw new NoAnswerException("the source's groups cannot all be listed: "
-                    + (list.problems().isEmpty() ? GroupList.HIDDEN_REMEDY : String.join("; ", list.problems())));
-        }
-        GroupOffsets committed = response(groups.offsets(synced.of(list)));
-        committed.failed().forEach((group, why) -> {
-            throw new NoAnswerException("the offsets of group '" + group + "' cannot be read on the source: " + why);
-        });
+    /** Requests the offsets of all synced groups. A group that is missed would lose its offsets if its next transaction is undone. */
+    static CompletableFuture<GroupOffsets> committed(ClusterGroups groups, GroupScope synced) {
+        return groups.list(synced)
+                .thenCompose(list -> {
+                    if (!list.isComplete()) {
+                        throw new NoAnswerException("the source's groups cannot all be listed: "
+                                + (list.problems().isEmpty()
+                                        ? GroupList.HIDDEN_REMEDY
+                                        : String.join("; ", list.problems())));
+                    }
+                    return groups.offsets(synced.of(list));
+                })
+                .thenApply(committed -> {
+                    committed.failed().forEach((group, why) -> {
+                        throw new NoAnswerException(
+                                "the offsets of group '" + group + "' cannot be read on the source: " + why);
+                    });
+                    return committed;
+                });
+    }
+
+    /** Returns the offsets in the partitions of a recording. */
+    static List<Offset> numbered(GroupOffsets committed, Coverage coverage) {
         List<Offset> offsets = new ArrayList<>();
         committed
                 .offsets()
@@ -100,41 +167,75 @@ final class SourceLogs implements AutoCloseable {
         return offsets;
     }
 
-    /** Returns whether the metadata still shows the partitions of the offsets log that are read. */
-    boolean isCurrent(ClusterMetadata metadata) {
-        return partitions(metadata, OFFSETS).size() == firstOffsetEnds.size();
+    /** @throws Discontinuity if the source has other partitions of its internal logs than those that are read */
+    void checkPartitions(ClusterMetadata metadata) {
+        // A broker that has just started can lack a topic.
+        if (partitions(metadata, OFFSETS).size() > offsetPositions.size()
+                || partitions(metadata, TRANSACTIONS).size() > transactionPositions.size()) {
+            throw new Discontinuity("the source has created partitions of " + OFFSETS + " or " + TRANSACTIONS);
+        }
     }
 
-    void readTransactions() {
-        read(transactionScanner, (partition, batch) -> transactions.take(partition.partition(), batch));
+    /** @param metadata the client's latest, with both internal topics */
+    Scanners open(WireClient client, ClusterMetadata metadata) {
+        return new Scanners(
+                new LogScanner(SOURCE, client, metadata, transactionPositions),
+                new LogScanner(SOURCE, client, metadata, offsetPositions));
     }
 
-    void readOffsets() {
-        read(offsetScanner, (partition, batch) -> offsets.take(partition.partition(), batch));
+    /** The reading on one connection. After a failure, it must be closed. */
+    final class Scanners implements AutoCloseable {
+        private final LogScanner transactionScanner;
+        private final LogScanner offsetScanner;
+
+        private Scanners(LogScanner transactionScanner, LogScanner offsetScanner) {
+            this.transactionScanner = transactionScanner;
+            this.offsetScanner = offsetScanner;
+        }
+
+        void readTransactions() {
+            read(transactionScanner, transactionPositions, transactions::take);
+        }
+
+        /** @param recorded false before the first round, whose commits no plan needs, and which may start hours back */
+        void readOffsets(boolean recorded) {
+            read(offsetScanner, offsetPositions, (log, batch) -> {
+                offsets.take(log, batch);
+                if (!recorded) {
+                    offsets.drain();
+                }
+            });
+        }
+
+        @Override
+        public void close() {
+            transactionScanner.close();
+            offsetScanner.close();
+        }
     }
 
-    private static void read(LogScanner scanner, BiConsumer<TopicPartition, RecordBatch> handler) {
-        scanner.read((partition, batch) -> {
-            if (!LogScanner.isComplete(scanner.position(partition), batch)) {
-                throw new NoAnswerException("the source compacted " + partition + " before it was read");
-            }
-            Optional<String> damage = LogScanner.damage(batch);
-            if (damage.isPresent()) {
-                throw new NoAnswerException("the source's " + partition + " has a damaged " + damage.get());
-            }
-            handler.accept(partition, batch);
-        });
-    }
-
-    /** Returns whether the transactions that were open in the offsets log at the start have ended. */
-    boolean isSettled() {
-        return firstOffsetEnds.entrySet().stream()
-                .noneMatch(end -> offsets.isOpenBelow(end.getKey().partition(), end.getValue()));
-    }
-
-    @Override
-    public void close() {
-        transactionScanner.close();
-        offsetScanner.close();
+    private static void read(
+            LogScanner scanner, Map<TopicPartition, Long> positions, BiConsumer<Integer, RecordBatch> handler) {
+        try {
+            scanner.read((partition, batch) -> {
+                if (!LogScanner.isComplete(scanner.position(partition), batch)) {
+                    throw new Discontinuity("the source compacted " + partition + " before it was read");
+                }
+                Optional<String> damage = LogScanner.damage(batch);
+                if (damage.isPresent() || batch.baseOffset() < scanner.position(partition)) {
+                    throw new Discontinuity(
+                            "the source's " + partition + " has a damaged " + damage.orElse("or replaced batch"));
+                }
+                handler.accept(partition.partition(), batch);
+                positions.put(partition, batch.nextOffset());
+            });
+        } catch (NoAnswerException e) {
+            // Neither a lost nor a damaged batch can be read later.
+            throw e.reason() instanceof OffsetOutOfRangeException
+                            || e.reason() instanceof CorruptRecordException
+                            || e.reason() instanceof InvalidRecordException
+                    ? new Discontinuity(String.valueOf(e.getMessage()))
+                    : e;
+        }
     }
 }

@@ -5,14 +5,17 @@ import io.kmirrord.daemon.consistent.journal.InternalRecords.Status;
 import io.kmirrord.daemon.consistent.journal.InternalRecords.TransactionState;
 import io.kmirrord.daemon.consistent.plan.Round.Completion;
 import io.kmirrord.daemon.consistent.plan.Round.Transaction;
-import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -25,6 +28,10 @@ final class TransactionLog {
     /** By transactional id: the producer id can change between PrepareCommit and CompleteCommit. */
     private final Map<String, Transaction> pending = new LinkedHashMap<>();
 
+    /** By producer id, the pending transactions of an earlier writer whose transactional id the journal does not have. */
+    private final Map<Long, Transaction> unnamed = new HashMap<>();
+
+    private Set<Long> unknown = new HashSet<>();
     private List<Transaction> prepared = new ArrayList<>();
     private List<Completion> completed = new ArrayList<>();
     private long next;
@@ -32,12 +39,40 @@ final class TransactionLog {
     private final MemoryBudget pendingBytes = new MemoryBudget("prepared transactions");
     private final MemoryBudget roundBytes = new MemoryBudget("transactions of one round");
 
-    record Changes(List<Transaction> prepared, List<Completion> completed) {}
+    /** @param unknown producers that have completed a commit which is not recorded */
+    record Changes(List<Transaction> prepared, List<Completion> completed, Set<Long> unknown) {}
 
     /** @param offsetLogs the number of partitions of the offsets log that are read */
     TransactionLog(Coverage coverage, int offsetLogs) {
         this.coverage = coverage;
         this.offsetLogs = offsetLogs;
+    }
+
+    /** Continues from the pending transactions of a base, before the first batch. */
+    void restore(List<Transaction> stored, long nextNumber) {
+        next = nextNumber;
+        for (Transaction one : stored) {
+            Transaction restored = new Transaction(
+                    one.number(),
+                    one.label(),
+                    one.producerId(),
+                    one.epoch(),
+                    one.ownEpoch(),
+                    one.atMs(),
+                    one.partitions(),
+                    one.offsetLogs(),
+                    one.outside());
+            pendingBytes.add(MemoryBudget.of(restored));
+            if (one.name() == null) {
+                unnamed.put(one.producerId(), restored);
+            } else {
+                pending.put(one.label(), restored);
+            }
+        }
+    }
+
+    long nextNumber() {
+        return next;
     }
 
     /** Takes the next batch of a partition of the log. */
@@ -47,10 +82,13 @@ final class TransactionLog {
         }
         for (Record record : batch) {
             TransactionState state = InternalRecords.transaction(log, record);
+            Optional.ofNullable(unnamed.remove(state.producerId())).ifPresent(one -> pending.put(state.id(), one));
             Transaction open = pending.get(state.id());
             if (open == null) {
                 if (state.status() == Status.PREPARE_COMMIT) {
                     prepare(state, record.timestamp());
+                } else if (state.status() == Status.COMPLETE_COMMIT && unknown.add(state.producerId())) {
+                    roundBytes.add(MemoryBudget.ENTRY_BYTES);
                 }
             } else if (state.status() == Status.COMPLETE_COMMIT) {
                 pending.remove(state.id());
@@ -58,7 +96,7 @@ final class TransactionLog {
                 completed.add(new Completion(open.number(), record.timestamp()));
             } else if (state.status() != Status.PREPARE_COMMIT || state.epoch() != open.epoch()) {
                 // The coordinator took its write for failed, although the record reached the log.
-                throw new NoAnswerException("the source revoked the commit of "
+                throw new Discontinuity("the source revoked the commit of "
                         + (open.partitions().isEmpty()
                                 ? "producer " + open.producerId()
                                 : "transactional id '" + Printable.shortLine(state.id()) + "'"));
@@ -72,7 +110,7 @@ final class TransactionLog {
         Set<String> outside = new TreeSet<>();
         for (TopicPartition partition : state.partitions()) {
             if (!partition.topic().equals(InternalRecords.OFFSETS)) {
-                int number = coverage.ofTransaction(partition);
+                int number = coverage.ofSource(partition);
                 if (number == Coverage.NONE) {
                     outside.add(partition.topic());
                 } else {
@@ -81,7 +119,7 @@ final class TransactionLog {
             } else if (partition.partition() < offsetLogs) {
                 logs.add(partition.partition());
             } else {
-                throw new NoAnswerException("the source has created " + partition);
+                throw new Discontinuity("the source has created " + partition);
             }
         }
         if (!partitions.isEmpty() || !logs.isEmpty()) {
@@ -104,7 +142,8 @@ final class TransactionLog {
 
     /** Returns what was taken since the last call. */
     Changes drain() {
-        Changes changes = new Changes(prepared, completed);
+        Changes changes = new Changes(prepared, completed, unknown);
+        unknown = new HashSet<>();
         prepared = new ArrayList<>();
         completed = new ArrayList<>();
         roundBytes.clear();
@@ -112,6 +151,7 @@ final class TransactionLog {
     }
 
     List<Transaction> pending() {
-        return List.copyOf(pending.values());
+        return Stream.concat(unnamed.values().stream(), pending.values().stream())
+                .toList();
     }
 }

@@ -76,6 +76,10 @@ record Effects(Set<Long> producers, List<Decided> transactions, List<Write> writ
         List<Write> writes = new ArrayList<>();
         for (Map.Entry<Integer, Tail> tail : tails.entrySet()) {
             int partition = tail.getKey();
+            if (tail.getValue().isEmpty() && !tail.getValue().gap()) {
+                // Whatever its transactions wrote has expired, or is not replicated yet.
+                continue;
+            }
             List<Tail.Committed> committed = tail.getValue().commits().stream()
                     .filter(one -> one.marker() >= history.end(anchor, partition))
                     .toList();

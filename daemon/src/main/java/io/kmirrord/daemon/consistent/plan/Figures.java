@@ -45,7 +45,20 @@ record Figures(History history, Map<Integer, Tail> tails, Effects effects, Survi
         return Math.max(0, slowestMs - pointMs().orElse(slowestMs));
     }
 
-    RecoveryPoint point(int replicated, Predicate<String> groups) {
+    long discardedMs() {
+        if (tails.values().stream().anyMatch(tail -> tail.end() < tail.highWatermark())) {
+            return Long.MAX_VALUE;
+        }
+        long newestMs = effects.writes().stream()
+                .filter(write -> !survivors.keeps(write.transaction()))
+                .mapToLong(write -> write.records().atMs())
+                .max()
+                .orElse(0);
+        return Math.max(0, newestMs - pointMs().orElse(newestMs));
+    }
+
+    /** @param skipped further lines for what is not covered */
+    RecoveryPoint point(int replicated, Predicate<String> groups, List<String> skipped) {
         Set<Object> undone = new HashSet<>();
         for (Write write : effects.writes()) {
             if (!survivors.keeps(write.transaction())) {
@@ -57,7 +70,7 @@ record Figures(History history, Map<Integer, Tail> tails, Effects effects, Survi
             }
         }
         List<Long> truncated = tails.entrySet().stream()
-                .map(tail -> tail.getValue().end() - survivors.end(tail.getKey()))
+                .map(tail -> tail.getValue().highWatermark() - survivors.end(tail.getKey()))
                 .filter(offsets -> offsets > 0)
                 .toList();
         List<Decided> torn = torn();
@@ -74,7 +87,7 @@ record Figures(History history, Map<Integer, Tail> tails, Effects effects, Survi
                         .limit(MOST_NAMES)
                         .toList(),
                 0,
-                notCovered(groups));
+                notCovered(groups, skipped));
     }
 
     private List<Decided> torn() {
@@ -93,8 +106,8 @@ record Figures(History history, Map<Integer, Tail> tails, Effects effects, Survi
                 .toList();
     }
 
-    private List<String> notCovered(Predicate<String> groups) {
-        Set<String> lines = new TreeSet<>();
+    private List<String> notCovered(Predicate<String> groups, List<String> skipped) {
+        Set<String> lines = new TreeSet<>(skipped);
         for (Decided one : history.transactions()) {
             if (effects.producers().contains(one.transaction().producerId())) {
                 one.transaction().outside().forEach(topic -> lines.add("output topic " + topic));

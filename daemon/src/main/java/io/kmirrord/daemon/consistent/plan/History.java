@@ -4,10 +4,13 @@ package io.kmirrord.daemon.consistent.plan;
 import io.kmirrord.daemon.consistent.plan.Round.Base;
 import io.kmirrord.daemon.consistent.plan.Round.Transaction;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -60,11 +63,68 @@ public final class History {
 
     /** Returns the partitions of topics in the order of their numbers in a journal. */
     public static List<TopicPartition> partitions(List<Round.Topic> topics) {
-        return topics.stream()
-                .flatMap(topic -> Stream.iterate(0, number -> number + 1)
-                        .limit(topic.partitions())
-                        .map(number -> new TopicPartition(topic.name(), number)))
-                .toList();
+        Map<String, Integer> counts = new HashMap<>();
+        List<TopicPartition> partitions = new ArrayList<>();
+        for (Round.Topic topic : topics) {
+            int count = counts.merge(topic.name(), topic.partitions(), Integer::sum);
+            for (int number = count - topic.partitions(); number < count; number++) {
+                partitions.add(new TopicPartition(topic.name(), number));
+            }
+        }
+        return Collections.unmodifiableList(partitions);
+    }
+
+    /**
+     * Returns the history of some partitions. A round with an unknown end among them is joined with the next one, which is the
+     * round that a recording of only these partitions would have written after a retry.
+     *
+     * @param topics those of the newest base, and any that were added since
+     * @return empty if no base has the ends of all these partitions
+     */
+    static Optional<History> of(List<Round> rounds, List<Round.Topic> topics, Collection<Integer> partitions) {
+        int count = topics.stream().mapToInt(Round.Topic::partitions).sum();
+        List<Round> known = new ArrayList<>();
+        List<Transaction> prepared = new ArrayList<>();
+        List<Round.Completion> completed = new ArrayList<>();
+        List<Round.Commit> commits = new ArrayList<>();
+        for (Round round : rounds) {
+            prepared.addAll(round.prepared());
+            completed.addAll(round.completed());
+            commits.addAll(round.commits());
+            List<Long> ends = padded(round.ends(), count);
+            Base base = round.base();
+            if ((base == null && known.isEmpty())
+                    || partitions.stream().anyMatch(one -> ends.get(one) == Round.UNKNOWN)) {
+                continue;
+            }
+            Round joined =
+                    new Round(round.atMs(), padded(round.floors(), count), prepared, completed, commits, ends, null);
+            known.add(
+                    base == null
+                            ? joined
+                            : joined.with(new Base(
+                                    topics,
+                                    padded(base.starts(), count),
+                                    base.pending(),
+                                    base.offsets(),
+                                    base.localGroups())));
+            prepared.clear();
+            completed.clear();
+            commits.clear();
+        }
+        return known.isEmpty() ? Optional.empty() : Optional.of(new History(known));
+    }
+
+    private static List<Long> padded(List<Long> offsets, int count) {
+        return offsets.size() == count
+                ? offsets
+                : Stream.concat(offsets.stream(), Collections.nCopies(count - offsets.size(), 0L).stream())
+                        .toList();
+    }
+
+    /** Returns the rounds up to this one, as if the recording had ended there. */
+    History until(int round) {
+        return round == last() ? this : new History(rounds.subList(0, round + 1));
     }
 
     public List<TopicPartition> partitions() {
@@ -122,7 +182,8 @@ public final class History {
             oldest = Math.min(oldest, replicated(end.getKey(), end.getValue()));
             if (oldest < 1) {
                 throw new NoRecoveryPoint("partition " + partitions.get(end.getKey()) + " ends at offset "
-                        + end.getValue() + ", and the oldest recovery point in the journal needs offset "
+                        + end.getValue()
+                        + " on the destination, and the oldest recovery point in the journal needs offset "
                         + Math.max(end(0, end.getKey()), end(1, end.getKey())));
             }
         }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.plan;
 
-import io.kmirrord.daemon.consistent.plan.Effects.Consumed;
 import io.kmirrord.daemon.consistent.plan.Effects.Write;
 import io.kmirrord.daemon.consistent.plan.History.Decided;
 import io.kmirrord.daemon.consistent.plan.Round.Offset;
@@ -9,13 +8,11 @@ import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.settings.StreamsTopics;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -28,9 +25,15 @@ import java.util.stream.Collectors;
  *
  * @param tails of the partitions to fail over, by their number in the history
  * @param groups whose offsets the failover sets
- * @param windowMs the highest extra loss that is accepted
+ * @param transactional the groups whose offsets transactions commit
+ * @param deletion by partition, the reason for its log start offset
  */
-public record Planner(History history, Map<Integer, Tail> tails, Predicate<String> groups, long windowMs) {
+public record Planner(
+        History history,
+        Map<Integer, Tail> tails,
+        Predicate<String> groups,
+        Predicate<String> transactional,
+        IntFunction<Deletion> deletion) {
     /** Returns the plan that keeps the most. */
     public RecoveryPlan plan() throws NoRecoveryPoint {
         int replicated = history.replicated(tails.entrySet().stream()
@@ -77,14 +80,26 @@ public record Planner(History history, Map<Integer, Tail> tails, Predicate<Strin
                 .filter(tail -> tail.getValue().gap()
                         && floors.get(tail.getKey()) < tail.getValue().from())
                 .findFirst()
-                .map(tail -> new NoRecoveryPoint("the source deleted or compacted records of partition "
-                        + history.partitions().get(tail.getKey()) + " below offset "
-                        + tail.getValue().from()
-                        + " before they were replicated, and no recovery point follows that yet"
-                        + purgeAdvice(tail.getKey())));
+                .map(tail -> new NoRecoveryPoint(missing(tail.getKey(), tail.getValue())));
     }
 
-    private String purgeAdvice(int partition) {
+    private String missing(int partition, Tail tail) {
+        return tail.from() == tail.logStart()
+                ? deleted(partition) + ", which show what its transactions committed" + purgeAdvice(partition)
+                : "the source compacted records of partition "
+                        + history.partitions().get(partition) + " below offset " + tail.from()
+                        + " before they were replicated";
+    }
+
+    /** Describes the records below a partition's log start offset. */
+    String deleted(int partition) {
+        return deletion.apply(partition)
+                .describe(
+                        history.partitions().get(partition),
+                        Objects.requireNonNull(tails.get(partition)).logStart());
+    }
+
+    String purgeAdvice(int partition) {
         return StreamsTopics.isPurged(history.partitions().get(partition).topic())
                 ? ". To make this rarer, raise repartition.purge.interval.ms of the Kafka Streams application"
                 : "";
@@ -107,14 +122,16 @@ public record Planner(History history, Map<Integer, Tail> tails, Predicate<Strin
             }
         }
         Figures figures = new Figures(history, tails, effects, survivors);
-        long extraLossMs = figures.extraLossMs(replicated);
-        if (extraLossMs > windowMs) {
-            throw new NoRecoveryPoint("the newest recovery point in the journal would discard " + extraLossMs
-                    + " ms of replicated transactions; accepted: up to consistent.failover.window.ms, " + windowMs);
-        }
-        Set<String> seen = new HashSet<>();
-        List<Offset> offsets = offsets(anchor, Math.min(replicated, firstUndone - 2), effects, survivors, seen);
-        return new RecoveryPlan(targets(effects, survivors), offsets, seen, figures.point(replicated, groups));
+        GroupPositions positions = new GroupPositions(this, anchor, effects, survivors);
+        List<Offset> offsets = positions.after(Math.min(replicated, firstUndone - 2));
+        return new RecoveryPlan(
+                targets(effects, survivors),
+                offsets,
+                positions.groups(),
+                figures.point(replicated, groups, positions.skipped()),
+                history.round(Math.min(replicated, firstUndone - 1)).atMs(),
+                figures.discardedMs(),
+                positions.expired());
     }
 
     private Map<Integer, Rewind.Target> targets(Effects effects, Survivors survivors) {
@@ -137,75 +154,5 @@ public record Planner(History history, Map<Integer, Tail> tails, Predicate<Strin
                         epochs.getOrDefault(partition, tail.endEpoch()),
                         reopened.getOrDefault(partition, List.of()))));
         return targets;
-    }
-
-    /**
-     * Returns the offsets after the commits that are kept.
-     *
-     * @param plainUntil the last round whose commits outside of transactions precede everything that is undone
-     * @param seen receives the groups
-     */
-    private List<Offset> offsets(int anchor, int plainUntil, Effects effects, Survivors survivors, Set<String> seen)
-            throws NoRecoveryPoint {
-        Predicate<Offset> included = offset -> tails.containsKey(offset.partition()) && groups.test(offset.group());
-        Map<Offset.Key, Offset> newest = new LinkedHashMap<>();
-        Set<Offset.Key> movedBack = new HashSet<>();
-        history.base(0).offsets().stream().filter(included).forEach(offset -> newest.put(offset.key(), offset));
-        for (Consumed one : effects.commits()) {
-            for (Offset offset :
-                    one.commit().offsets().stream().filter(included).toList()) {
-                seen.add(offset.group());
-                if (survivors.undoes(one)) {
-                    movedBack.add(offset.key());
-                } else if (!one.isPlain() || one.round() <= plainUntil) {
-                    newest.put(offset.key(), offset);
-                }
-            }
-        }
-        List<Long> sourceStarts = history.base(anchor).starts();
-        for (Offset.Key key : movedBack) {
-            Offset kept = newest.get(key);
-            if (kept == null || kept.offset() == Offset.DELETED) {
-                requireRecords(key, sourceStarts.get(key.partition()));
-            }
-        }
-        requireKnownReaders(newest.keySet(), sourceStarts);
-        List<Offset> offsets = new ArrayList<>();
-        for (Offset offset : newest.values()) {
-            seen.add(offset.group());
-            if (offset.offset() == Offset.DELETED) {
-                continue;
-            }
-            if (offset.offset() >= sourceStarts.get(offset.partition()) || movedBack.contains(offset.key())) {
-                requireRecords(offset.key(), offset.offset());
-            }
-            long position = Math.min(offset.offset(), survivors.end(offset.partition()));
-            offsets.add(new Offset(offset.group(), offset.partition(), position, offset.metadata()));
-        }
-        return offsets;
-    }
-
-    private void requireRecords(Offset.Key key, long from) throws NoRecoveryPoint {
-        long logStart = Objects.requireNonNull(tails.get(key.partition())).logStart();
-        if (from < logStart) {
-            throw new NoRecoveryPoint("group '" + key.group() + "' would continue at offset " + from
-                    + " of partition " + history.partitions().get(key.partition())
-                    + ", but the records below offset " + logStart + " are deleted"
-                    + purgeAdvice(key.partition()));
-        }
-    }
-
-    /** Kafka Streams purges what it has committed. If no such commit is kept, it is newer than the journal and undone. */
-    private void requireKnownReaders(Set<Offset.Key> kept, List<Long> sourceStarts) throws NoRecoveryPoint {
-        Set<Integer> read = kept.stream().map(Offset.Key::partition).collect(Collectors.toSet());
-        for (Map.Entry<Integer, Tail> tail : tails.entrySet()) {
-            int number = tail.getKey();
-            if (!read.contains(number)
-                    && tail.getValue().logStart() > sourceStarts.get(number)
-                    && StreamsTopics.isPurged(history.partitions().get(number).topic())) {
-                throw new NoRecoveryPoint("partition " + history.partitions().get(number) + " was purged up to offset "
-                        + tail.getValue().logStart() + " by an application whose offsets the journal does not have");
-            }
-        }
     }
 }

@@ -13,12 +13,23 @@ import java.util.Set;
  * @param offsets all that the mirror's groups have in these partitions afterwards
  * @param groups that use these partitions on the source, including those whose only offsets are undone
  * @param point without changed offsets, which the planner cannot know
+ * @param roundMs wall clock time of the newest round whose transactions are all kept
+ * @param discardedMs from the point to the newest commit marker that is truncated; {@link Long#MAX_VALUE} if a tail was not examined
+ *     up to its high watermark
+ * @param expired the input that a transactional application cannot process any more, a line each
  */
 public record RecoveryPlan(
-        Map<Integer, Rewind.Target> targets, List<Round.Offset> offsets, Set<String> groups, RecoveryPoint point) {
+        Map<Integer, Rewind.Target> targets,
+        List<Round.Offset> offsets,
+        Set<String> groups,
+        RecoveryPoint point,
+        long roundMs,
+        long discardedMs,
+        List<String> expired) {
     public RecoveryPlan {
         targets = Map.copyOf(targets);
         offsets = List.copyOf(offsets);
         groups = Set.copyOf(groups);
+        expired = List.copyOf(expired);
     }
 }

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.consistent.plan;
 
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>So a transaction that is completed in a round has all its markers below that round's ends, and one that has a marker below
  * them is prepared in the next round at the latest. Partitions are numbered through the topics of the {@link Base}, in order.
+ * A partition that a later base adds did not exist before, so its offsets in earlier rounds are 0.
  * Immutable. Component names are those of the stored JSON.
  *
- * @param atMs the daemon's wall clock, for display only
+ * @param atMs the daemon's wall clock, which gives ages but is no evidence
  * @param floors by partition, the lower of the source's last stable offset and the destination's high watermark
- * @param ends by partition, the source's high watermark
+ * @param ends by partition, the source's high watermark, or {@link #UNKNOWN}
  * @param base what a reader needs to start at this round; null for most rounds
  */
 public record Round(
@@ -31,6 +33,8 @@ public record Round(
         List<Commit> commits,
         List<Long> ends,
         @Nullable Base base) {
+    /** An end offset that was not established. Such a round is no evidence for the partition. */
+    public static final long UNKNOWN = -1;
 
     public Round {
         floors = List.copyOf(floors);
@@ -120,8 +124,56 @@ public record Round(
         }
     }
 
-    /** A mirror topic in one generation. */
-    public record Topic(String name, UUID id, long generation, int partitions) {}
+    /**
+     * Partitions of a topic that the mirror selects. If a topic gets more partitions, it is listed again with their number, so that
+     * no partition's number changes during a recording.
+     *
+     * @param id on the destination, like {@code generation}; {@link #NOT_STARTED} until the mirror has started the topic
+     */
+    public record Topic(String name, UUID id, long generation, int partitions) {
+        public static final UUID NOT_STARTED = new UUID(0, 0);
+    }
+
+    /** The reason why a topic has unknown ends, or is not recorded at all. The names are stored. */
+    public enum Absence {
+        /** The source has no topic of this name. */
+        DELETED,
+        /** The source has another topic of this name. */
+        RECREATED,
+        /** A transaction that was open when the recording started has not ended. */
+        OPEN_TRANSACTION,
+        /** A leader on the source does not report a current end offset. */
+        UNAVAILABLE,
+        /** The topic was stopped when the recording started, and has no numbers. */
+        STOPPED
+    }
+
+    /**
+     * The state from which another coordinator continues a recording.
+     *
+     * @param selection changes with the mirror's source and with its patterns of topics and groups
+     * @param series equal for recordings of which each has read the source beyond the start of the next
+     * @param transactionLogs by partition of the transaction log, the next offset to read; {@code offsetLogs} likewise
+     * @param open offsets of the transactions that have not ended in the offsets log
+     * @param follows the base from which the writer continued, in its first entry only
+     */
+    public record Checkpoint(
+            String selection,
+            String series,
+            List<Long> transactionLogs,
+            List<Long> offsetLogs,
+            long nextTransaction,
+            List<Commit> open,
+            @Nullable EntryId follows) {
+        public Checkpoint {
+            transactionLogs = List.copyOf(transactionLogs);
+            offsetLogs = List.copyOf(offsetLogs);
+            open = List.copyOf(open);
+        }
+    }
+
+    /** Identifies an entry of a journal. */
+    public record EntryId(String writer, long number) {}
 
     /**
      * The state at the end of a round.
@@ -130,19 +182,38 @@ public record Round(
      * @param pending transactions that are prepared and not completed
      * @param offsets of the groups that the mirror syncs
      * @param localGroups groups of the destination that the mirror would sync, but that have no offsets on the source
+     * @param absent by topic; null in earlier releases, like {@code checkpoint}
      */
     public record Base(
             List<Topic> topics,
             List<Long> starts,
             List<Transaction> pending,
             List<Offset> offsets,
-            List<String> localGroups) {
+            List<String> localGroups,
+            @Nullable Map<String, Absence> absent,
+            @Nullable Checkpoint checkpoint) {
         public Base {
             topics = List.copyOf(topics);
             starts = List.copyOf(starts);
             pending = List.copyOf(pending);
             offsets = List.copyOf(offsets);
             localGroups = List.copyOf(localGroups);
+            absent = absent == null ? null : Map.copyOf(absent);
         }
+
+        /** Creates a base without absent topics, from which no recording can continue. */
+        public Base(
+                List<Topic> topics,
+                List<Long> starts,
+                List<Transaction> pending,
+                List<Offset> offsets,
+                List<String> localGroups) {
+            this(topics, starts, pending, offsets, localGroups, null, null);
+        }
+    }
+
+    /** Returns the same with a base. */
+    public Round with(Base added) {
+        return new Round(atMs, floors, prepared, completed, commits, ends, added);
     }
 }

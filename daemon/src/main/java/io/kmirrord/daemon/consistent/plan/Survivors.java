@@ -92,8 +92,12 @@ final class Survivors {
     private void undoSuccessors() {
         Set<String> broken = new HashSet<>();
         for (Decided one : effects.transactions()) {
-            if (!keeps(one) || broken.contains(one.transaction().id())) {
+            // The pseudonym of a transactional id changes with the coordinator.
+            if (!keeps(one)
+                    || broken.contains(one.transaction().id())
+                    || broken.contains(one.transaction().label())) {
                 broken.add(one.transaction().id());
+                broken.add(one.transaction().label());
                 undo(one);
             }
         }

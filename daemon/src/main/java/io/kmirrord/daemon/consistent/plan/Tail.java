@@ -8,13 +8,46 @@ import java.util.List;
  *
  * @param from every offset from this one to {@code end} was read
  * @param gap the offset before {@code from} is missing, so reading further back does not help
- * @param end the high watermark
- * @param endEpoch leader epoch of the last batch; -1 if none was read
+ * @param end the highest offset that a failover can keep: the high watermark, or the first COMMIT marker that was not examined
+ * @param endEpoch leader epoch of the batch before {@code end}; -1 if none was read
+ * @param hole the first offset that is missing after one that is present; -1 if there is none
  * @param commits in the order of their markers
  */
-public record Tail(long logStart, long from, boolean gap, long end, int endEpoch, List<Committed> commits) {
+public record Tail(
+        long logStart,
+        long from,
+        boolean gap,
+        long end,
+        int endEpoch,
+        List<Committed> commits,
+        long hole,
+        long highWatermark) {
     public Tail {
         commits = List.copyOf(commits);
+    }
+
+    /** Creates a tail that was examined up to the high watermark, and has no hole. */
+    public Tail(long logStart, long from, boolean gap, long end, int endEpoch, List<Committed> commits) {
+        this(logStart, from, gap, end, endEpoch, commits, -1, end);
+    }
+
+    /**
+     * The part of a log to read.
+     *
+     * @param needed every offset from {@code from} up to this one is evidence; a later one that is missing is no gap
+     * @param moreMs for how long after {@code needed} COMMIT markers are examined, by their timestamps
+     * @param skipTo the journal shows that the log has no COMMIT marker from {@code needed} up to this offset
+     */
+    public record Range(long from, long needed, long moreMs, long skipTo) {}
+
+    /** Returns the same as if nothing were missing from an offset on. */
+    Tail completeFrom(long offset) {
+        return new Tail(logStart, offset, false, end, endEpoch, commits, -1, highWatermark);
+    }
+
+    /** Returns whether the log has no batch. */
+    boolean isEmpty() {
+        return logStart >= highWatermark;
     }
 
     /**

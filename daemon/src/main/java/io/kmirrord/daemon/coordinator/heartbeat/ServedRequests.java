@@ -18,7 +18,8 @@ final class ServedRequests {
     private static final Logger LOG = LoggerFactory.getLogger(ServedRequests.class);
     private static final List<String> ALL = DaemonRequest.CoordinatorRequest.types();
     private static final List<String> WITHOUT_CONSISTENT = ALL.stream()
-            .filter(type -> !type.equals(DaemonRequest.ConsistentFailover.class.getSimpleName()))
+            .filter(type -> !type.equals(DaemonRequest.ConsistentFailover.class.getSimpleName())
+                    && !type.equals(DaemonRequest.ScopedFailover.class.getSimpleName()))
             .toList();
 
     private final EventQueue queue;

@@ -52,6 +52,7 @@ public record DaemonSnapshot(
      * @param groups what was done with group offsets since this daemon coordinates the mirror
      * @param findings about the mirror as a whole
      * @param recoveryPoint 1 if a recent search found a consistent recovery point, else 0; -1 if the coordinator does not search
+     * @param recoveryPointAgeMs as in {@link io.kmirrord.statemachine.view.Coordinated#pointAgeMs}
      */
     public record Ownership(
             String mirror,
@@ -60,7 +61,8 @@ public record DaemonSnapshot(
             Map<String, Integer> notSynced,
             GroupFigures groups,
             List<Finding> findings,
-            int recoveryPoint) {
+            int recoveryPoint,
+            long recoveryPointAgeMs) {
         public Ownership {
             notSynced = Map.copyOf(notSynced);
             findings = List.copyOf(findings);

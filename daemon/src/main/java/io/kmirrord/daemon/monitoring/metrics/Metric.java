@@ -34,6 +34,12 @@ public enum Metric {
             "1 if the latest search found a recovery point for a consistent failover and is recent, else 0; published by the"
                     + " coordinator while the mirror has consistent.failover=true and running topics",
             "mirror"),
+    RECOVERY_POINT_AGE(
+            Kind.GAUGE,
+            "kmirrord_mirror_consistent_recovery_point_age_seconds",
+            "Age of the newest consistent recovery point, for the set of topics that is furthest back; published by the"
+                    + " coordinator while every topic has a recovery point",
+            "mirror"),
     NOT_SYNCED(
             Kind.GAUGE,
             "kmirrord_not_synced",

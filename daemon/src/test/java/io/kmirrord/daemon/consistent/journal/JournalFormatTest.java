@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.daemon.consistent.plan.Deletion;
 import io.kmirrord.daemon.consistent.plan.History;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.consistent.plan.Planner;
@@ -39,7 +40,7 @@ class JournalFormatTest {
              "point":{"atMs":1,"extraLossMs":2,"undoneTransactions":3,"truncatedPartitions":4,"truncatedOffsets":5,
               "tornTransactions":6,"torn":["t"],"changedOffsets":7,"notCovered":[]},"expiresMs":8}""";
 
-    private JournalFormat.Reader reader = new JournalFormat.Reader(Long.MAX_VALUE);
+    private StoredEntries journal = new StoredEntries(Long.MAX_VALUE);
 
     private static Round round(long atMs, @Nullable String baseMetadata) {
         Round.Base base = baseMetadata == null
@@ -57,7 +58,7 @@ class JournalFormatTest {
     }
 
     private void take(String key, byte[] value) {
-        reader.take(key.getBytes(UTF_8), value);
+        journal.take(key, value);
     }
 
     private void write(UUID writer, long number, boolean base) {
@@ -66,7 +67,7 @@ class JournalFormatTest {
     }
 
     private List<List<Long>> times() {
-        return reader.histories().stream()
+        return journal.histories().stream()
                 .map(history -> IntStream.rangeClosed(0, history.last())
                         .mapToObj(number -> history.round(number).atMs())
                         .toList())
@@ -77,25 +78,27 @@ class JournalFormatTest {
     void readsAndWritesTheStoredFormat() {
         take("1/base/" + FIRST + "/0/0/1", STORED_BASE.getBytes(UTF_8));
         take("1/decision/" + SECOND + "/0/0/1", STORED_DECISION.getBytes(UTF_8));
-        assertThat(JournalFormat.records(FIRST, 0, reader.histories().get(0).round(0)))
+        assertThat(JournalFormat.records(FIRST, 0, journal.histories().get(0).round(0)))
                 .hasEntrySatisfying(
-                        "1/base/" + FIRST + "/0/0/1",
-                        json -> assertThat(new String(json, UTF_8)).isEqualToIgnoringWhitespace(STORED_BASE));
-        assertThat(JournalFormat.records(reader.decisions().get(0)).values())
+                        "1/base-2/" + FIRST + "/0/0/1",
+                        json -> assertThat(new String(json, UTF_8))
+                                .isEqualToIgnoringWhitespace(
+                                        STORED_BASE.replace("]}}", "],\"absent\":null,\"checkpoint\":null}}")));
+        assertThat(JournalFormat.records(journal.contents.decisions().get(0)).values())
                 .singleElement()
                 .satisfies(json -> assertThat(new String(json, UTF_8)).isEqualToIgnoringWhitespace(STORED_DECISION));
     }
 
     @Test
     void theNewestRefusalOutlastsLaterRecordingsAndTheMemoryLimit() {
-        reader = new JournalFormat.Reader(500);
+        journal = new StoredEntries(500);
         write(FIRST, 0, true);
-        assertThat(reader.refusal()).isEmpty();
+        assertThat(journal.contents.refusal()).isEmpty();
         JournalFormat.records(new JournalFormat.Refusal("older")).forEach(this::take);
-        assertThat(reader.refusal()).contains(new JournalFormat.Refusal("older"));
+        assertThat(journal.contents.refusal()).contains(new JournalFormat.Refusal("older"));
         take("1/refusal/" + new UUID(0, 3) + "/0/0/1", "{\"reason\":\"stored\"}".getBytes(UTF_8));
         IntStream.range(0, 6).forEach(number -> write(SECOND, number, true));
-        assertThat(reader.refusal()).contains(new JournalFormat.Refusal("stored"));
+        assertThat(journal.contents.refusal()).contains(new JournalFormat.Refusal("stored"));
     }
 
     @Test
@@ -111,6 +114,50 @@ class JournalFormatTest {
     }
 
     @Test
+    void aWriterContinuesFromTheLastBaseOfAnother() {
+        write(FIRST, 0, true);
+        write(FIRST, 1, false);
+        write(FIRST, 2, true);
+        write(FIRST, 3, false);
+        JournalFormat.records(SECOND, 0, following(new Round.EntryId(FIRST.toString(), 2)))
+                .forEach(this::take);
+        write(SECOND, 1, false);
+        write(FIRST, 4, false);
+        assertThat(times()).containsExactly(List.of(10L, 11L, 12L, 20L, 21L));
+    }
+
+    @Test
+    void aWriterThatFollowsAnOlderBaseStartsARecording() {
+        write(FIRST, 0, true);
+        write(FIRST, 1, true);
+        JournalFormat.records(SECOND, 0, following(new Round.EntryId(FIRST.toString(), 0)))
+                .forEach(this::take);
+        assertThat(times()).containsExactly(List.of(20L), List.of(10L, 11L));
+    }
+
+    private static Round following(Round.EntryId entry) {
+        Round.Checkpoint checkpoint = new Round.Checkpoint("s", "r", List.of(0L), List.of(0L), 0, List.of(), entry);
+        return round(20, null)
+                .with(new Round.Base(
+                        List.of(new Round.Topic("a", FIRST, 1, 1)),
+                        List.of(0L),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        checkpoint));
+    }
+
+    @Test
+    void aRepeatedEntryDoesNotEndItsRecording() {
+        write(FIRST, 0, true);
+        write(FIRST, 1, false);
+        write(FIRST, 1, false);
+        write(FIRST, 2, false);
+        assertThat(times()).containsExactly(List.of(10L, 11L, 12L));
+    }
+
+    @Test
     void aLargeEntryIsSplitAndCountsOnlyIfItIsWhole() {
         Round large = round(1, ("x".repeat(30_000) + "\n").repeat(40));
         Map<String, byte[]> parts = JournalFormat.records(FIRST, 0, large);
@@ -118,14 +165,14 @@ class JournalFormatTest {
         parts.entrySet().stream()
                 .filter(part -> !part.getKey().endsWith("/1/3"))
                 .forEach(part -> take(part.getKey(), part.getValue()));
-        assertThat(reader.histories()).isEmpty();
+        assertThat(journal.histories()).isEmpty();
         parts.forEach(this::take);
-        assertThat(reader.histories()).map(history -> history.round(0)).containsExactly(large);
+        assertThat(journal.histories()).map(history -> history.round(0)).containsExactly(large);
     }
 
     @Test
     void theOldestRoundsAreDroppedAtTheMemoryLimit() {
-        reader = new JournalFormat.Reader(500 + 3 * JournalFormat.Reader.ENTRY_BYTES);
+        journal = new StoredEntries(600);
         IntStream.range(0, 6).forEach(number -> write(FIRST, number, number % 2 == 0));
         assertThat(times()).containsExactly(List.of(14L, 15L));
     }
@@ -133,12 +180,12 @@ class JournalFormatTest {
     @Test
     void foreignAndDamagedRecordsAreSkippedAndUnknownVersionsRejected() {
         take("hello", new byte[0]);
-        assertThat(reader.takeSkipped()).isPresent();
+        assertThat(journal.contents.reader.takeSkipped()).isPresent();
         assertThatThrownBy(() -> take("2/base/" + FIRST + "/0/0/1", new byte[0]))
                 .hasMessageContaining("format version 2; accepted: 1");
         take("1/base/" + FIRST + "/0/0/1", "{\"atMs\":1}".getBytes(UTF_8));
-        assertThat(reader.histories()).isEmpty();
-        assertThat(reader.takeSkipped()).get().asString().contains(FIRST.toString());
+        assertThat(journal.histories()).isEmpty();
+        assertThat(journal.contents.reader.takeSkipped()).get().asString().contains(FIRST.toString());
     }
 
     @ParameterizedTest
@@ -164,7 +211,7 @@ class JournalFormatTest {
         write(SECOND, 0, true);
         take("1/base/" + FIRST + "/0/0/1", changed(STORED_BASE, valid, malformed));
         assertThat(times()).containsExactly(List.of(20L));
-        assertThat(reader.takeSkipped()).isPresent();
+        assertThat(journal.contents.reader.takeSkipped()).isPresent();
     }
 
     private static byte[] changed(String json, String valid, @Nullable String malformed) {
@@ -201,25 +248,25 @@ class JournalFormatTest {
     void aMalformedDecisionDoesNotHideAnother(String valid, String malformed) {
         take("1/decision/" + FIRST + "/0/0/1", STORED_DECISION.getBytes(UTF_8));
         take("1/decision/" + SECOND + "/0/0/1", changed(STORED_DECISION, valid, malformed));
-        assertThat(reader.decisions()).hasSize(1);
-        assertThat(reader.takeSkipped()).isPresent();
+        assertThat(journal.contents.decisions()).hasSize(1);
+        assertThat(journal.contents.reader.takeSkipped()).isPresent();
     }
 
     @Test
     void aDamagedRefusalStillRefusesAndALongOneIsShortened() {
         take("1/refusal/" + FIRST + "/0/0/1", "{}".getBytes(UTF_8));
-        assertThat(reader.refusal()).isPresent();
+        assertThat(journal.contents.refusal()).isPresent();
         JournalFormat.records(new JournalFormat.Refusal("x".repeat(100_000))).forEach(this::take);
-        assertThat(reader.refusal().orElseThrow().reason()).hasSizeBetween(2_000, 2_100);
+        assertThat(journal.contents.refusal().orElseThrow().reason()).hasSizeBetween(2_000, 2_100);
     }
 
     @Test
     void decisionsAndIncompleteEntriesAreBounded() {
-        reader = new JournalFormat.Reader(2 << 20);
+        journal = new StoredEntries(2 << 20);
         for (int writer = 0; writer < 10_000; writer++) {
             take("1/decision/" + new UUID(1, writer) + "/0/0/1", STORED_DECISION.getBytes(UTF_8));
         }
-        assertThat(reader.decisions()).hasSizeBetween(1, 5_000);
+        assertThat(journal.contents.decisions()).hasSizeBetween(1, 5_000);
 
         List<Map.Entry<String, byte[]>> parts =
                 List.copyOf(JournalFormat.records(FIRST, 0, round(1, ("x".repeat(30_000) + "\n").repeat(20)))
@@ -231,9 +278,9 @@ class JournalFormatTest {
                     parts.get(0).getValue());
         }
         take(parts.get(1).getKey(), parts.get(1).getValue());
-        assertThat(reader.histories()).isEmpty();
+        assertThat(journal.histories()).isEmpty();
         parts.forEach(part -> take(part.getKey(), part.getValue()));
-        assertThat(reader.histories()).hasSize(1);
+        assertThat(journal.histories()).hasSize(1);
     }
 
     @Test
@@ -242,15 +289,15 @@ class JournalFormatTest {
                 .feed(
                         random -> TextMutations.of(random.nextBoolean() ? STORED_BASE : STORED_DECISION, random),
                         json -> {
-                            reader = new JournalFormat.Reader(1 << 20);
+                            journal = new StoredEntries(1 << 20);
                             take("1/decision/" + SECOND + "/0/0/1", json.getBytes(UTF_8));
                             IntStream.range(0, 3)
                                     .forEach(number ->
                                             take("1/base/" + FIRST + "/" + number + "/0/1", json.getBytes(UTF_8)));
-                            return reader.histories().stream()
+                            return journal.histories().stream()
                                                     .filter(JournalFormatTest::hasPlan)
                                                     .count()
-                                            + reader.decisions().size()
+                                            + journal.contents.decisions().size()
                                     > 0;
                         });
         assertThat(accepted).isPositive();
@@ -258,7 +305,13 @@ class JournalFormatTest {
 
     private static boolean hasPlan(History history) {
         try {
-            new Planner(history, Map.of(0, new Tail(0, 0, false, 9, 1, List.of())), group -> true, 1_000).plan();
+            new Planner(
+                            history,
+                            Map.of(0, new Tail(0, 0, false, 9, 1, List.of())),
+                            group -> true,
+                            group -> true,
+                            partition -> Deletion.RETENTION)
+                    .plan();
             return true;
         } catch (NoRecoveryPoint e) {
             return false;

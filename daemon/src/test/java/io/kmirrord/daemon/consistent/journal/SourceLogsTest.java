@@ -11,13 +11,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.daemon.consistent.plan.History;
 import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.daemon.consistent.plan.Round.Commit;
 import io.kmirrord.daemon.consistent.plan.Round.Offset;
 import io.kmirrord.daemon.coordinator.States;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.fake.FakeStateTopic;
-import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import java.util.HashMap;
@@ -61,7 +61,7 @@ class SourceLogsTest {
         SourceTopic.Partition led = new SourceTopic.Partition(1, 0);
         Map<String, SourceTopic> topics = new HashMap<>();
         List.of(onSource).forEach(name -> topics.put(name, new SourceTopic(name, ID, true, Map.of(0, led, 1, led))));
-        return new Coverage(
+        return Coverage.starting(
                 topic.ask(view -> Scope.read(view, "m")).orElseThrow(),
                 new SourceTopics("source", topics, Map.of(), Set.of(), Set.of(), Map.of()));
     }
@@ -152,12 +152,12 @@ class SourceLogsTest {
             assertThat(offsets.drain()).hasSize(1);
         }
         assertThatThrownBy(() -> IntStream.range(0, 200).forEach(round -> offsets.take(1, open)))
-                .isInstanceOf(NoAnswerException.class);
+                .isInstanceOf(Discontinuity.class);
         assertThatThrownBy(() -> IntStream.range(0, 200_000).forEach(number -> {
                     transactions.take(0, plain(transaction(0, name + number, PREPARE_COMMIT, 1, A1)));
                     transactions.drain();
                 }))
-                .isInstanceOf(NoAnswerException.class);
+                .isInstanceOf(Discontinuity.class);
     }
 
     @Test
@@ -189,15 +189,23 @@ class SourceLogsTest {
     }
 
     @Test
-    void whatTheMirrorShouldHaveButLacksEndsTheRecording() {
-        for (TopicPartition missing : List.of(new TopicPartition("app-a", 2), new TopicPartition("app-new", 0))) {
-            assertThatThrownBy(() -> transactions.take(0, plain(transaction(1, "t", PREPARE_COMMIT, 1, A1, missing))))
-                    .hasMessageContaining(missing + " matches the mirror but is not replicated yet");
-            assertThatThrownBy(() -> offsets.take(0, transactional(offset(1, 4, "g", missing, 1))))
-                    .isInstanceOf(Coverage.NotReplicated.class);
-        }
-        assertThatThrownBy(() -> coverage("w.app-a", "w.app-new")).hasMessageContaining("topic 'w.app-new' matches");
-        assertThatThrownBy(() -> coverage()).hasMessageContaining("topic 'w.app-a' cannot be read on the source");
+    void partitionsThatTheMirrorSelectsGetTheNextNumbersWhenTheyAreFirstUsed() {
+        transactions.take(0, plain(transaction(1, "t", PREPARE_COMMIT, 1, A1, new TopicPartition("app-new", 0))));
+        offsets.take(0, transactional(offset(1, 4, "g", new TopicPartition("app-a", 2), 1)));
+        assertThat(coverage.partitions())
+                .map(TopicPartition::toString)
+                .containsExactly("w.app-a-0", "w.app-a-1", "w.app-new-0", "w.app-a-2");
+        assertThat(History.partitions(coverage.topics())).isEqualTo(coverage.partitions());
+        assertThat(transactions.drain().prepared())
+                .flatMap(Round.Transaction::partitions)
+                .containsExactlyInAnyOrder(1, 2);
+        assertThat(offsets.open())
+                .flatMap(Commit::offsets)
+                .map(Offset::partition)
+                .containsExactly(3);
+        assertThat(coverage("w.app-a", "w.app-new").topics())
+                .map(Round.Topic::name)
+                .containsExactlyInAnyOrder("w.app-a", "w.app-new");
     }
 
     @Test
@@ -208,8 +216,7 @@ class SourceLogsTest {
                 1,
                 transactional(offset(1, 4, "g", A1, 7), offset(1, 4, "unsynced", A1, 8), offset(1, 4, "g", OTHER, 9)));
         assertThat(offsets.drain()).isEmpty();
-        assertThat(offsets.isOpenBelow(1, 11)).isTrue();
-        assertThat(offsets.isOpenBelow(1, 10)).isFalse();
+        assertThat(offsets.open()).map(Commit::producerId).containsExactly(7L);
 
         offsets.take(1, marker(ControlRecordType.COMMIT));
         offsets.take(1, marker(ControlRecordType.COMMIT));

@@ -23,8 +23,8 @@ final class StoredJournalTest {
                 Files.readAllLines(Path.of("../it/src/test/resources/releases/e9b468cb/journal.tsv")).stream()
                         .map(line -> line.split("\t", -1))
                         .toList();
-        JournalFormat.Reader reader = new JournalFormat.Reader(Long.MAX_VALUE);
-        stored.forEach(record -> reader.take(record[0].getBytes(UTF_8), record[1].getBytes(UTF_8)));
+        StoredEntries reader = new StoredEntries(Long.MAX_VALUE);
+        stored.forEach(record -> reader.take(record[0], record[1].getBytes(UTF_8)));
 
         assertThat(reader.histories()).singleElement().matches(history -> history.last() == stored.size() - 1);
         for (int number = 0; number < stored.size(); number++) {
@@ -32,7 +32,7 @@ final class StoredJournalTest {
             UUID writer = UUID.fromString(key.split("/", -1)[2]);
             byte[] written = JournalFormat.records(
                             writer, number, reader.histories().get(0).round(number))
-                    .get(key);
+                    .get(key.replaceFirst("/(base|round)/", "/$1-2/"));
             assertThat(written).as(key).isNotNull();
             requireKept(JSON.readTree(stored.get(number)[1]), JSON.readTree(written));
         }

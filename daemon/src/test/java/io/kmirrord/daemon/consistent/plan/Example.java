@@ -40,6 +40,11 @@ final class Example {
 
     final Set<Integer> included = new HashSet<>(List.of(A, B, REPARTITION));
 
+    /** Whether the group commits its offsets in transactions. */
+    boolean transactional = true;
+
+    Deletion deletion = Deletion.UNREPLICATED;
+
     private final List<Round> rounds = new ArrayList<>();
     private final Long[] ends = {0L, 0L, 0L};
     private final List<List<Tail.Committed>> committed =
@@ -196,7 +201,8 @@ final class Example {
                     .toList();
             tails.put(partition, new Tail(logStart, from, afterGap > 0, end, (int) end - 1, read));
         }
-        return new Planner(history(rounds.size()), tails, group -> true, WINDOW_MS).plan();
+        return new Planner(history(rounds.size()), tails, group -> true, group -> transactional, partition -> deletion)
+                .plan();
     }
 
     /** Returns the planned ends, in the order of the partitions. */

@@ -31,6 +31,10 @@ final class ModelMirror {
         if (scenario.has(Trait.STUCK)) {
             time.after(time.between(4_000, DURATION_MS), recorder::stop);
         }
+        if (scenario.has(Trait.CUT)) {
+            ModelReplica cut = replicas.get(time.below(replicas.size()));
+            time.after(time.between(4_000, 8_000), () -> cut.pause(DURATION_MS));
+        }
         if (scenario.has(Trait.PAUSE)) {
             List<ModelReplica> paused =
                     time.chance(0.2) ? replicas : List.of(replicas.get(time.below(replicas.size())));
@@ -45,40 +49,41 @@ final class ModelMirror {
                 && time.now() > recorder.journal.get(0).atMs() + 2_000;
     }
 
+    /** Returns whether the coordinator has found a recovery point of all topics. */
+    boolean hadPoint() {
+        return recorder.hadPoint;
+    }
+
     /** Plans as if the source had failed now, and the newest rounds might not have been written. */
-    RecoveryPlan plan() throws NoRecoveryPoint {
+    List<Verdict.Point> plan() throws NoRecoveryPoint {
         List<Round> journal = recorder.journal;
-        History history = new History(journal.subList(0, Math.max(1, journal.size() - time.below(2))));
-        int certain = time.below(replicas.size());
-        Map<Integer, Long> ends = new HashMap<>();
-        IntStream.range(0, replicas.size())
-                .filter(partition -> !source.scenario.has(Trait.SUBSET) || partition == certain || time.chance(0.6))
-                .forEach(partition -> ends.put(partition, (long) replicas.get(partition).end));
-        int replicated = history.replicated(ends);
-        for (int back : new int[] {8, 32}) {
-            try {
-                return plan(history, ends, Math.max(0, replicated - back));
-            } catch (NoRecoveryPoint e) {
-                if (!e.longerTailsMayHelp()) {
-                    throw e;
-                }
+        int certain = time.below(ModelSource.TOPICS.size());
+        List<String> topics = IntStream.range(0, ModelSource.TOPICS.size())
+                .filter(topic -> !source.scenario.has(Trait.SUBSET) || topic == certain || time.chance(0.6))
+                .mapToObj(topic -> ModelSource.TOPICS.get(topic).name())
+                .toList();
+        List<Verdict.Point> points = new ArrayList<>();
+        for (Verdict verdict : new ModelSearch(
+                        journal.subList(0, Math.max(1, journal.size() - time.below(2))), replicas)
+                .find(topics)) {
+            if (verdict instanceof Verdict.Blocked blocked) {
+                throw new NoRecoveryPoint(blocked.reason());
             }
+            points.add((Verdict.Point) verdict);
         }
-        return plan(history, ends, 0);
+        return points;
     }
 
-    private RecoveryPlan plan(History history, Map<Integer, Long> ends, int round) throws NoRecoveryPoint {
-        Map<Integer, Tail> tails = new HashMap<>();
-        for (int partition : ends.keySet()) {
-            tails.put(
-                    partition,
-                    replicas.get(partition).tail(history.round(round).floors().get(partition)));
-        }
-        return new Planner(history, tails, group -> true, Scenario.WINDOW_MS).plan();
-    }
-
-    Oracle check(RecoveryPlan plan) {
-        return new Oracle(source, replicas, plan.targets(), plan.offsets());
+    Oracle check(List<Verdict.Point> points) {
+        Map<Integer, Target> targets = new HashMap<>();
+        points.forEach(point -> targets.putAll(point.plan().targets()));
+        return new Oracle(
+                source,
+                replicas,
+                targets,
+                points.stream()
+                        .flatMap(point -> point.plan().offsets().stream())
+                        .toList());
     }
 
     /** Checks a failover that truncates nothing. Its group offsets are up to date, which favours it. */

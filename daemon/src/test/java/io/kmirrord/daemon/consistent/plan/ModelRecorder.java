@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Writes the journal of a modelled source as {@link Round} describes. It samples each log at its own moment. */
@@ -21,6 +22,7 @@ final class ModelRecorder {
     private static final double ROUND_MS = 200;
 
     final List<Round> journal = new ArrayList<>();
+    boolean hadPoint;
 
     private final ModelSource source;
     private final Timeline time;
@@ -173,6 +175,8 @@ final class ModelRecorder {
         }
         if (baseDue || (!journal.isEmpty() && isWritten(journal.get(journal.size() - 1), round))) {
             journal.add(round);
+        }
+        if (baseDue) {
             trim();
         }
     }
@@ -191,17 +195,32 @@ final class ModelRecorder {
                 || !round.commits().isEmpty();
     }
 
+    /** Gives up what is older than both the window and the newest recovery points. */
     private void trim() {
-        for (int at = journal.size() - 1; at > 0; at--) {
-            Round oldest = journal.get(at);
-            if (oldest.base() != null && oldest.atMs() < time.now() - Scenario.WINDOW_MS) {
-                journal.subList(0, at).clear();
-                for (int partition : ModelSource.CHANGELOGS) {
-                    ModelReplica replica = replicas.get(partition);
-                    replica.log.compact(
-                            replica.present, Math.toIntExact(oldest.floors().get(partition)));
-                }
-                return;
+        int first = journal.size() - 1;
+        while (first > 0
+                && (journal.get(first).base() == null
+                        || journal.get(first).atMs() >= time.now() - Scenario.WINDOW_MS)) {
+            first--;
+        }
+        List<Verdict> verdicts = new ModelSearch(journal, replicas)
+                .find(ModelSource.TOPICS.stream().map(Round.Topic::name).toList());
+        hadPoint |= verdicts.stream().allMatch(Verdict.Point.class::isInstance);
+        for (Verdict verdict : verdicts) {
+            first = verdict instanceof Verdict.Point point
+                    ? Math.min(first, (int) point.needed().offset())
+                    : first;
+        }
+        journal.subList(0, first).clear();
+        for (ModelReplica replica : replicas) {
+            int number = replica.log.number;
+            long floor = journal.get(0).floors().get(number);
+            long start = Objects.requireNonNull(journal.get(0).base()).starts().get(number);
+            replica.limit = Math.max(
+                    replica.limit,
+                    Math.toIntExact(ModelSource.REPARTITIONS.contains(number) ? Math.min(floor, start) : floor));
+            if (ModelSource.CHANGELOGS.contains(number)) {
+                replica.log.compact(replica.present, replica.limit);
             }
         }
     }

@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.plan;
 
+import io.kmirrord.daemon.consistent.Tails;
 import io.kmirrord.daemon.consistent.plan.Scenario.Trait;
 import io.kmirrord.daemon.consistent.plan.SourceLog.Entry;
 import io.kmirrord.daemon.consistent.plan.SourceLog.Kind;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** A partition of the modelled destination. */
 final class ModelReplica {
@@ -20,11 +26,14 @@ final class ModelReplica {
     final BitSet present = new BitSet();
     int start;
     int end;
+    /** The cleaner limit, and the offset up to which purges are followed. */
+    int limit;
 
     private final Timeline time;
     private final double roundTrip;
     private final boolean lags;
     private final Deque<SourceStart> sourceStarts = new ArrayDeque<>();
+    private final Map<Integer, RecordBatch> batches = new HashMap<>();
     private int sourceLastStable;
     private double pausedUntil;
 
@@ -76,38 +85,49 @@ final class ModelReplica {
     private void followStart(int sourceStart) {
         sourceStarts.add(new SourceStart(time.now(), sourceStart));
         while (sourceStarts.element().at() < time.now() - Scenario.WINDOW_MS) {
-            start = Math.max(start, sourceStarts.remove().offset());
+            start = Math.max(start, Math.min(limit, sourceStarts.remove().offset()));
         }
         present.clear(0, start);
     }
 
-    /** Reads the log from an offset, or from its newest gap after that, using only what the batches contain. */
-    Tail tail(long floor) {
-        int from = Math.max((int) floor, present.previousClearBit(end - 1) + 1);
-        Map<Long, int[]> open = new HashMap<>();
-        List<Tail.Committed> commits = new ArrayList<>();
-        for (int at = from; at < end; at++) {
-            Entry entry = log.entries.get(at);
-            if (entry.transaction() == null) {
-                continue;
-            }
-            ModelTransaction.Producer producer = entry.transaction().producer;
-            if (entry.kind() == Kind.DATA) {
-                open.merge(producer.producerId(), new int[] {at, at}, (before, next) -> new int[] {before[0], next[1]});
-                continue;
-            }
-            int[] records = open.remove(producer.producerId());
-            if (records != null && entry.kind() == Kind.COMMIT) {
-                commits.add(new Tail.Committed(
+    Tail tail(Tail.Range range) {
+        return Tails.read(
+                start,
+                range,
+                end,
+                offset -> Optional.of(present.nextSetBit((int) offset))
+                        .filter(at -> at >= 0)
+                        .map(at -> batches.computeIfAbsent(at, this::batch)));
+    }
+
+    private RecordBatch batch(int offset) {
+        Entry entry = log.entries.get(offset);
+        ModelTransaction transaction = entry.transaction();
+        SimpleRecord record = new SimpleRecord(entry.atMs(), new byte[0]);
+        if (transaction == null) {
+            return MemoryRecords.withRecords(offset, Compression.NONE, leaderEpoch(offset), record)
+                    .batches()
+                    .iterator()
+                    .next();
+        }
+        ModelTransaction.Producer producer = transaction.producer;
+        ControlRecordType type = entry.kind() == Kind.COMMIT ? ControlRecordType.COMMIT : ControlRecordType.ABORT;
+        MemoryRecords records = entry.kind() == Kind.DATA
+                ? MemoryRecords.withTransactionalRecords(
+                        offset,
+                        Compression.NONE,
                         producer.producerId(),
                         producer.epoch(),
+                        0,
+                        leaderEpoch(offset),
+                        record)
+                : MemoryRecords.withEndTransactionMarker(
+                        offset,
                         entry.atMs(),
-                        records[0],
-                        records[1],
-                        at,
-                        leaderEpoch(at - 1)));
-            }
-        }
-        return new Tail(start, from, from > floor, end, from < end ? leaderEpoch(end - 1) : -1, commits);
+                        leaderEpoch(offset),
+                        producer.producerId(),
+                        producer.epoch(),
+                        new EndTransactionMarker(type, 0));
+        return records.batches().iterator().next();
     }
 }

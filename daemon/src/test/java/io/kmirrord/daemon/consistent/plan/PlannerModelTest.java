@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.consistent.plan;
 
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.BACK_TO_BACK;
+import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.CUT;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.ELECTIONS;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.FIXED_RATE;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.GAPS;
@@ -79,6 +80,24 @@ class PlannerModelTest {
 
         assertThat(tally.wrong).isEmpty();
         assertThat(tally.reportedMs).allMatch(loss -> loss <= Scenario.WINDOW_MS);
+        assertThat(tally.unconfirmedLossMs).allMatch(loss -> loss <= 2 * Scenario.WINDOW_MS);
+    }
+
+    static Stream<Scenario> interrupted() {
+        return Stream.of(
+                new Scenario("version 2, cut", 0, 5, CUT),
+                new Scenario("mixed, cut", 0.5, 15, CUT, LAG),
+                new Scenario("mixed, cut, stuck recorder", 0.5, 15, CUT, STUCK),
+                new Scenario("mixed, cut, sparse", 0.5, 15, CUT, SPARSE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("interrupted")
+    void aRecoveryPointOutlastsAnInterruptionOfAnyLength(Scenario scenario) {
+        Tally tally = play(scenario);
+        assertThat(tally.wrong).isEmpty();
+        assertThat(tally.lostPoints).isEmpty();
+        assertThat(tally.offers).isPositive();
     }
 
     @Test
@@ -121,17 +140,30 @@ class PlannerModelTest {
 
         final List<Long> lossMs = new ArrayList<>();
         final List<Long> reportedMs = new ArrayList<>();
+        final List<Long> unconfirmedLossMs = new ArrayList<>();
+        /** The refusals after the coordinator had found a point. */
+        final List<String> lostPoints = new ArrayList<>();
+
         int refused;
+        int offers;
 
         void failOver(ModelMirror mirror, String where) {
             try {
-                RecoveryPlan plan = mirror.plan();
-                Oracle oracle = mirror.check(plan);
+                List<Verdict.Point> points = mirror.plan();
+                Oracle oracle = mirror.check(points);
                 oracle.violations.stream().limit(1).forEach(violation -> wrong.add(violation + " in " + where));
                 lossMs.add(oracle.extraLossMs());
-                reportedMs.add(plan.point().extraLossMs());
+                if (points.stream().anyMatch(point -> point.caveat().isPresent())) {
+                    offers++;
+                } else {
+                    points.forEach(point -> reportedMs.add(point.plan().point().extraLossMs()));
+                    unconfirmedLossMs.add(oracle.extraLossMs());
+                }
             } catch (NoRecoveryPoint e) {
                 refused++;
+                if (mirror.hadPoint()) {
+                    lostPoints.add(e.reason() + " in " + where);
+                }
                 refusals.putIfAbsent(e.reason().replaceAll("'.*'|\\S*\\d+", "_"), where);
             } catch (RuntimeException e) {
                 throw new AssertionError("The planner failed in " + where, e);
@@ -150,8 +182,9 @@ class PlannerModelTest {
 
         @Override
         public String toString() {
-            return "%d failovers | %d wrong | %d refused | extra loss p50/p99/max %s ms | reported %s ms |"
-                    .formatted(failovers(), wrong.size(), refused, percentiles(lossMs), percentiles(reportedMs));
+            return "%d failovers | %d wrong | %d refused | %d offers | extra loss p50/p99/max %s ms | reported %s ms |"
+                    .formatted(
+                            failovers(), wrong.size(), refused, offers, percentiles(lossMs), percentiles(reportedMs));
         }
     }
 }

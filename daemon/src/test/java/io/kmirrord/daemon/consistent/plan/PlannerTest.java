@@ -75,7 +75,7 @@ class PlannerTest {
 
         assertThatThrownBy(() -> new History(List.of(round, round)).replicated(Map.of(B, 4L)))
                 .hasMessage(
-                        "partition b-0 ends at offset 4, and the oldest recovery point in the journal needs offset 5");
+                        "partition b-0 ends at offset 4 on the destination, and the oldest recovery point in the journal needs offset 5");
     }
 
     @Test
@@ -105,19 +105,20 @@ class PlannerTest {
         example.rounds(2);
         example.gaps.put(REPARTITION, 1L);
 
-        example.assertRefused(
-                "the source deleted or compacted records of partition app-repartition-0 below offset 1", false);
+        example.assertRefused("the source compacted records of partition app-repartition-0 below offset 1", false);
+        example.logStarts.put(REPARTITION, 1L);
         example.assertRefused("raise repartition.purge.interval.ms", false);
+        example.logStarts.clear();
         example.round();
         assertThat(example.plannedEnds()).containsExactly(0L, 0L, 1L);
     }
 
     @Test
-    void aLossBeyondTheWindowIsRefused() {
+    void aLossBeyondTheWindowIsMeasured() throws NoRecoveryPoint {
         example.version2(1, 100).write(A).markers();
         example.version2(1, 101 + Example.WINDOW_MS).write(A).markers();
 
-        example.assertRefused("would discard 10001 ms of replicated transactions", false);
+        assertThat(example.plan().discardedMs()).isEqualTo(Example.WINDOW_MS + 1);
     }
 
     @Test
@@ -126,7 +127,7 @@ class PlannerTest {
         undoTheConsumerOfADeletedRecord();
 
         example.assertRefused(
-                "group 'g' would continue at offset 0 of partition a-0, but the records below offset 1 are deleted",
+                "group 'g' would continue at offset 0, but the source deleted, before they were replicated, the records of partition a-0",
                 false);
     }
 
@@ -134,7 +135,32 @@ class PlannerTest {
     void aGroupThatLosesItsFirstOffsetNeedsTheStartOfTheLog() {
         undoTheConsumerOfADeletedRecord();
 
-        example.assertRefused("group 'g' would continue at offset 0 of partition a-0", false);
+        example.assertRefused("group 'g' would continue at offset 0", false);
+    }
+
+    @Test
+    void inputThatTheDestinationsRetentionDeletedIsSkippedAndReported() throws NoRecoveryPoint {
+        example.version2(1, 100).consume(A, 0).commit();
+        undoTheConsumerOfADeletedRecord();
+        example.deletion = Deletion.RETENTION;
+        assertThat(example.plannedOffsets()).containsExactly(1L);
+        assertThat(example.plan().expired()).singleElement().asString().contains("the destination's retention", "a-0");
+    }
+
+    @Test
+    void aGroupWithoutTransactionsBelowTheChosenStartMovesToIt() throws NoRecoveryPoint {
+        example.append(A);
+        example.commitPlain(A, 0);
+        example.rounds(4);
+        example.logStarts.put(A, 1L);
+        example.transactional = false;
+        example.deletion = Deletion.NOT_STARTED;
+        assertThat(example.plannedOffsets()).containsExactly(1L);
+        assertThat(example.plan().expired()).isEmpty();
+        assertThat(example.plan().point().notCovered())
+                .singleElement()
+                .asString()
+                .contains("group 'g'", "--from");
     }
 
     @Test
@@ -158,7 +184,7 @@ class PlannerTest {
 
         example.round(List.of(1L, 0L, 0L));
         example.rounds(2);
-        assertThat(example.plannedOffsets()).containsExactly(0L);
+        assertThat(example.plannedOffsets()).containsExactly(1L);
 
         example.version2(1, 200).consume(A, 1).commit();
         example.round();

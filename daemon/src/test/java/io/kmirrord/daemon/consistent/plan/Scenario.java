@@ -29,6 +29,8 @@ record Scenario(String name, double version1, int clocksApartMs, Set<Trait> trai
         LAG,
         /** One destination partition, or all of them, stop for up to more than the window. */
         PAUSE,
+        /** One destination partition stops permanently. */
+        CUT,
         /** The source purges and compacts records that are not replicated yet. */
         GAPS,
         /** The journal stops. */

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.consistent;
+
+import io.kmirrord.daemon.consistent.journal.CleanerLimits;
+import io.kmirrord.daemon.consistent.journal.Journal;
+import io.kmirrord.daemon.consistent.journal.LogScanner;
+import io.kmirrord.daemon.consistent.journal.Scope;
+import io.kmirrord.statemachine.settings.StreamsTopics;
+import io.kmirrord.statetopic.kafka.Answers;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+
+/** The destination's storage, as the {@link Window} changes it. Blocks, and fails with {@link NoAnswerException}. */
+record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Window.Store {
+    /** The free share of a log directory below which an old recovery point is given up. The bridge's default floor is half of it. */
+    static final double LEAST_FREE = 0.1;
+
+    @Override
+    public void trim(long journalOffset) {
+        journal.trim(journalOffset);
+    }
+
+    @Override
+    public void raise(Scope scope, Map<TopicPartition, Long> offsets) {
+        limits.raise(scope, offsets);
+    }
+
+    @Override
+    public double freeShare(Set<String> topics) {
+        Set<Integer> brokers =
+                response(admin.describeCluster().nodes()).stream().map(Node::id).collect(Collectors.toSet());
+        List<LogDirDescription> scarce = response(admin.describeLogDirs(brokers).allDescriptions()).values().stream()
+                .flatMap(directories -> directories.values().stream())
+                .filter(directory -> freeShare(directory) < 2 * LEAST_FREE)
+                .toList();
+        if (scarce.isEmpty()) {
+            return 1;
+        }
+        Set<String> growing = growing(topics);
+        return scarce.stream()
+                .filter(directory -> directory.replicaInfos().keySet().stream()
+                        .anyMatch(partition -> growing.contains(partition.topic())))
+                .mapToDouble(Disk::freeShare)
+                .min()
+                .orElse(1);
+    }
+
+    private static double freeShare(LogDirDescription directory) {
+        long total = directory.totalBytes().orElse(0);
+        return total <= 0 ? 1 : (double) directory.usableBytes().orElse(total) / total;
+    }
+
+    /** Returns the topics whose size a cleaner limit affects. */
+    private Set<String> growing(Set<String> topics) {
+        List<ConfigResource> resources = topics.stream()
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .toList();
+        Set<String> existing = response(admin.listTopics().names());
+        return response(admin.describeConfigs(resources.stream()
+                                .filter(one -> existing.contains(one.name()))
+                                .toList())
+                        .all())
+                .entrySet()
+                .stream()
+                .filter(topic -> StreamsTopics.isPurged(topic.getKey().name())
+                        || has(topic.getValue(), TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT)
+                        || has(topic.getValue(), TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG, "true"))
+                .map(topic -> topic.getKey().name())
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean has(Config config, String key, String text) {
+        return Optional.ofNullable(config.get(key))
+                .map(ConfigEntry::value)
+                .filter(value -> value.contains(text))
+                .isPresent();
+    }
+
+    private static <T> T response(KafkaFuture<T> response) {
+        return LogScanner.response(Journal.DESTINATION, Answers.future(response));
+    }
+}

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.consistent;
+
+import io.kmirrord.daemon.consistent.journal.Contents;
+import io.kmirrord.daemon.consistent.journal.Decision;
+import io.kmirrord.daemon.consistent.journal.Scope;
+import io.kmirrord.daemon.consistent.plan.Links;
+import io.kmirrord.daemon.consistent.plan.Outline;
+import io.kmirrord.daemon.consistent.plan.Round;
+import io.kmirrord.daemon.consistent.plan.Span;
+import io.kmirrord.daemon.consistent.plan.Verdict;
+import io.kmirrord.statemachine.Rewind;
+import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.RecoverySets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The result of a {@link Search}. Confined to the thread that reads the journal.
+ *
+ * @param verdicts in one series of recordings, for every set that has one of the topics
+ * @param needed by topic, the oldest span that its newest point in any recording needs
+ * @param ends the high watermarks of the partitions that hold the source's batches
+ * @param limits their cleaner limits
+ * @param preparing topics with an empty partition that has not started to replicate
+ * @param newest the newest recording
+ */
+record Survey(
+        List<Verdict> verdicts,
+        Map<String, Span> needed,
+        Map<TopicPartition, Long> ends,
+        Map<TopicPartition, Long> limits,
+        Set<String> preparing,
+        Optional<Outline> newest,
+        Contents contents) {
+    private static final int MOST_LINES = 40;
+
+    List<Verdict.Point> points() {
+        return verdicts.stream()
+                .filter(Verdict.Point.class::isInstance)
+                .map(Verdict.Point.class::cast)
+                .toList();
+    }
+
+    List<Verdict.Blocked> blocked() {
+        return verdicts.stream()
+                .filter(Verdict.Blocked.class::isInstance)
+                .map(Verdict.Blocked.class::cast)
+                .toList();
+    }
+
+    /** Returns the failover of those topics that have a point. There must be one. */
+    Decision decision(Scope scope, long expiresMs) {
+        Map<String, Map<Integer, Rewind.Target>> targets = new HashMap<>();
+        List<Decision.Offset> offsets = new ArrayList<>();
+        Set<String> groups = new HashSet<>();
+        for (Verdict.Point point : points()) {
+            point.topics().forEach(topic -> targets.put(topic, new HashMap<>()));
+            point.plan().targets().forEach((number, target) -> {
+                TopicPartition partition = point.partitions().get(number);
+                if (ends.containsKey(partition)) {
+                    Objects.requireNonNull(targets.get(partition.topic())).put(partition.partition(), target);
+                }
+            });
+            for (Round.Offset offset : point.plan().offsets()) {
+                TopicPartition partition = point.partitions().get(offset.partition());
+                if (ends.containsKey(partition)) {
+                    offsets.add(new Decision.Offset(
+                            offset.group(),
+                            partition.topic(),
+                            partition.partition(),
+                            offset.offset(),
+                            offset.metadata()));
+                }
+            }
+            groups.addAll(point.plan().groups());
+            point.sets().forEach(set -> groups.addAll(set.groups()));
+        }
+        Map<String, Decision.Topic> decided = new HashMap<>();
+        targets.forEach((name, own) -> Optional.ofNullable(scope.topics().get(name))
+                .ifPresent(topic -> decided.put(name, new Decision.Topic(topic.generation(), new Rewind(own, false)))));
+        return new Decision(
+                decided, offsets, groups, Set.copyOf(newest.orElseThrow().base().localGroups()), summary(), expiresMs);
+    }
+
+    private RecoveryPoint summary() {
+        List<RecoveryPoint> all =
+                points().stream().map(point -> point.plan().point()).toList();
+        Stream<String> deleted = points().stream()
+                .flatMap(point -> point.deleted().stream())
+                .sorted()
+                .map(topic -> "topic " + topic + ", which was deleted on the source and opens as it is");
+        return new RecoveryPoint(
+                all.stream().mapToLong(RecoveryPoint::atMs).min().orElseThrow(),
+                all.stream().mapToLong(RecoveryPoint::extraLossMs).max().orElseThrow(),
+                all.stream().mapToLong(RecoveryPoint::undoneTransactions).sum(),
+                all.stream().mapToLong(RecoveryPoint::truncatedPartitions).sum(),
+                all.stream().mapToLong(RecoveryPoint::truncatedOffsets).sum(),
+                all.stream().mapToLong(RecoveryPoint::tornTransactions).sum(),
+                some(all.stream().flatMap(point -> point.torn().stream())),
+                0,
+                some(Stream.concat(deleted, all.stream().flatMap(point -> point.notCovered().stream()))));
+    }
+
+    private static List<String> some(Stream<String> lines) {
+        List<String> all = lines.distinct().map(Printable::line).toList();
+        return all.size() <= MOST_LINES
+                ? all
+                : Stream.concat(all.stream().limit(MOST_LINES), Stream.of("and " + (all.size() - MOST_LINES) + " more"))
+                        .toList();
+    }
+
+    /**
+     * Describes the sets for the operator. Topics that no transaction uses are listed together if they have the same result.
+     *
+     * @param obstacle returns why a set cannot fail over although it has a point
+     * @param explain adds to a reason
+     */
+    RecoverySets sets(
+            BiFunction<Verdict.Point, Links.TopicSet, Optional<String>> obstacle, UnaryOperator<String> explain) {
+        List<RecoverySets.TopicSet> sets = new ArrayList<>();
+        for (Verdict.Blocked blocked : blocked()) {
+            blocked.sets()
+                    .forEach(set -> sets.add(RecoverySets.TopicSet.blocked(
+                            set.topics(), set.groups(), explain.apply(blocked.reason()))));
+        }
+        for (Verdict.Point point : points()) {
+            Map<String, Long> truncated = new HashMap<>();
+            point.plan().targets().forEach((number, target) -> {
+                TopicPartition partition = point.partitions().get(number);
+                truncated.merge(partition.topic(), ends.getOrDefault(partition, 0L) - target.end(), Long::sum);
+            });
+            List<String> unlinked = new ArrayList<>();
+            for (Links.TopicSet set : point.sets()) {
+                Optional<String> problem = obstacle.apply(point, set);
+                if (problem.isPresent()) {
+                    sets.add(RecoverySets.TopicSet.blocked(set.topics(), set.groups(), problem.get()));
+                } else if (set.linked()) {
+                    sets.add(described(point, set, truncated, explain));
+                } else {
+                    unlinked.addAll(set.topics());
+                }
+            }
+            if (!unlinked.isEmpty()) {
+                sets.add(described(point, new Links.TopicSet(unlinked, List.of(), false), truncated, explain));
+            }
+        }
+        return RecoverySets.of(sets);
+    }
+
+    private static RecoverySets.TopicSet described(
+            Verdict.Point point, Links.TopicSet set, Map<String, Long> truncated, UnaryOperator<String> explain) {
+        return new RecoverySets.TopicSet(
+                point.caveat().isPresent() ? RecoverySets.Status.NEEDS_CONFIRMATION : RecoverySets.Status.READY,
+                set.topics(),
+                set.groups(),
+                point.plan().point().atMs(),
+                set.topics().stream()
+                        .mapToLong(topic -> truncated.getOrDefault(topic, 0L))
+                        .sum(),
+                point.caveat().map(explain).orElse(""));
+    }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.consistent.journal;
+
+import io.kmirrord.daemon.consistent.plan.Round;
+import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.sync.groups.GroupScope;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the rounds of a recording into the entries of one writer: it adds bases, and leaves out idle rounds. Confined to one thread. */
+final class Pages {
+    private static final int BASES_PER_WINDOW = 4;
+
+    /** Between two bases that are only desirable. */
+    private static final Duration LEAST_DISTANCE = Duration.ofSeconds(1);
+
+    final Recording recording;
+
+    private final UUID writer = UUID.randomUUID();
+    private final ClusterGroups destination;
+    private final GroupScope synced;
+    private final Set<String> destinationGroups = new HashSet<>();
+    private CompletableFuture<GroupList> listing;
+    private Map<String, byte[]> unwritten = Map.of();
+    private long written;
+    private @Nullable Round last;
+    private @Nullable Round lastBase;
+    private Set<TopicPartition> overtaken = Set.of();
+    private long baseNanos;
+    private long auditNanos = System.nanoTime();
+    private int audited = -1;
+    private long roundMs;
+    private boolean news;
+
+    /** Blocks until the destination's groups are listed. */
+    Pages(Recording recording, ClusterGroups destination, GroupScope synced) {
+        this.recording = recording;
+        this.destination = destination;
+        this.synced = synced;
+        listing = destination.list(synced);
+        LogScanner.response(Journal.DESTINATION, listing);
+    }
+
+    boolean isEmpty() {
+        return last == null;
+    }
+
+    long roundMs() {
+        return roundMs;
+    }
+
+    /** Returns whether a base was added for an event since the last call. */
+    boolean takeNews() {
+        boolean taken = news;
+        news = false;
+        return taken;
+    }
+
+    /** Returns true once per window, at the start, and after partitions were added. */
+    boolean takeAuditDue(Duration window) {
+        int partitions = recording.coverage.led().size();
+        boolean due = last != null && (partitions > audited || System.nanoTime() - auditNanos >= window.toNanos());
+        if (due) {
+            audited = Math.max(audited, partitions);
+            auditNanos = System.nanoTime();
+        }
+        return due;
+    }
+
+    /** Takes the next round. The last one must have been flushed. */
+    void add(Round round, Duration window) {
+        long nowNanos = System.nanoTime();
+        roundMs = round.atMs();
+        Round base = lastBase;
+        long sinceNanos = nowNanos - baseNanos;
+        boolean event = base == null
+                || round.ends().size() > base.ends().size()
+                || (sinceNanos >= LEAST_DISTANCE.toNanos() && isOutdated(base, round));
+        if (event || sinceNanos >= window.toNanos() / BASES_PER_WINDOW) {
+            takeListing();
+            lastBase = recording.withBase(round, destinationGroups);
+            overtaken = recording.overtaken();
+            baseNanos = nowNanos;
+            news |= event;
+            keep(lastBase);
+        } else if (isNew(round)) {
+            keep(round);
+        }
+    }
+
+    /** Returns whether a search needs a base to use the round, or to learn what has happened to a topic. */
+    private boolean isOutdated(Round base, Round round) {
+        Round.Base state = Objects.requireNonNull(base.base());
+        Map<String, Round.Absence> absent = Objects.requireNonNull(state.absent());
+        return IntStream.range(0, base.ends().size())
+                        .anyMatch(number -> base.ends().get(number) == Round.UNKNOWN
+                                && round.ends().get(number) != Round.UNKNOWN)
+                || !state.topics().equals(recording.coverage.topics())
+                || !absent.entrySet().containsAll(recording.coverage.absent().entrySet())
+                || !overtaken.containsAll(recording.overtaken());
+    }
+
+    /** An incomplete listing keeps the groups of the last one: a group that is not listed can lose its offsets. */
+    private void takeListing() {
+        if (!listing.isDone()) {
+            return;
+        }
+        if (!listing.isCompletedExceptionally()) {
+            if (listing.join().problems().isEmpty()) {
+                destinationGroups.clear();
+            }
+            destinationGroups.addAll(synced.of(listing.join()));
+        }
+        listing = destination.list(synced);
+    }
+
+    /** The planner keeps a transaction only once the round after it is known. */
+    private boolean isNew(Round round) {
+        Round before = Objects.requireNonNull(last);
+        return before.base() != null
+                || hasEvents(before)
+                || hasEvents(round)
+                || !round.ends().equals(before.ends())
+                || !round.floors().equals(before.floors());
+    }
+
+    private static boolean hasEvents(Round round) {
+        return !round.prepared().isEmpty()
+                || !round.completed().isEmpty()
+                || !round.commits().isEmpty();
+    }
+
+    private void keep(Round round) {
+        last = round;
+        unwritten = JournalFormat.records(writer, written++, round);
+    }
+
+    /** Writes the last round unless that is done. After a failure, it is written again. */
+    void flush(Journal.Writer journal) {
+        if (!unwritten.isEmpty()) {
+            journal.write(unwritten);
+            unwritten = Map.of();
+        }
+    }
+}

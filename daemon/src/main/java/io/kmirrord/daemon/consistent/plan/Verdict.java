@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.consistent.plan;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+
+/** The result of a search for some sets of topics. Immutable, apart from the spans. */
+public sealed interface Verdict {
+    List<Links.TopicSet> sets();
+
+    default List<String> topics() {
+        return sets().stream().flatMap(set -> set.topics().stream()).toList();
+    }
+
+    /**
+     * The sets have a recovery point.
+     *
+     * @param partitions by their number in the plan
+     * @param deleted topics that the source deleted before the point, which the plan therefore lacks
+     * @param needed the oldest span that the same plan needs
+     * @param caveat why the operator must accept the point; empty if it is recent and loses no input
+     */
+    record Point(
+            List<Links.TopicSet> sets,
+            List<TopicPartition> partitions,
+            RecoveryPlan plan,
+            Set<String> deleted,
+            Span needed,
+            Optional<String> caveat)
+            implements Verdict {}
+
+    /**
+     * The sets have none.
+     *
+     * @param undecided the search could not tell, so the evidence for an earlier point must be kept
+     */
+    record Blocked(List<Links.TopicSet> sets, String reason, boolean undecided) implements Verdict {}
+}

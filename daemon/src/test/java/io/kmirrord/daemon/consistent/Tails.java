@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.consistent;
+
+import io.kmirrord.daemon.consistent.plan.Tail;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/** Gives models of a log the reader that a search uses. */
+public final class Tails {
+    private Tails() {}
+
+    /** Reads a log, whose first batch at or after an offset {@code batches} returns. */
+    public static Tail read(
+            long logStart, Tail.Range range, long highWatermark, LongFunction<Optional<RecordBatch>> batches) {
+        TailReader.Builder builder = new TailReader.Builder(logStart, range, highWatermark);
+        while (!builder.isComplete()) {
+            builder.take(
+                    new TopicPartition("model", 0),
+                    batches.apply(builder.next()).orElseThrow());
+        }
+        return builder.tail();
+    }
+}
