@@ -33,6 +33,7 @@ record Checker(Flow flow) {
             "NOT_IN_DESIRED_STATE",
             "LAGGING",
             "NO_RECOVERY_POINT",
+            "OLD_RECOVERY_POINT",
             "DISCOVERY_STALE",
             "SYNC_STALE",
             "LAG_UNKNOWN",
@@ -205,12 +206,12 @@ record Checker(Flow flow) {
     private boolean isSettled(JsonNode mirror) {
         return mirror.has("health")
                 && mirror.path("findings").findValuesAsText("code").stream()
-                        .filter(code -> !(code.equals("NO_RECOVERY_POINT") && applicationsCanBlockJournal()))
+                        .filter(code -> !(code.endsWith("_RECOVERY_POINT") && applicationsCanBlockTheirSet()))
                         .noneMatch(TRANSIENT::contains);
     }
 
-    /** A recording needs every matching topic, and starts only after the transactions that were open before it have ended. */
-    private boolean applicationsCanBlockJournal() {
+    /** A set needs every topic that its transactions use, and waits for its own transactions from before the recording. */
+    private boolean applicationsCanBlockTheirSet() {
         return (!flow.isReversed() && flow.applications().hasConflicts())
                 || flow.writers().hasOpenTransaction();
     }

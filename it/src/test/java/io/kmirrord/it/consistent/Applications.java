@@ -18,7 +18,9 @@ record Applications(Counting counting, Bank bank) implements AutoCloseable {
 
     /** Creates the topics and starts the applications without input. {@code dir} gets the state directory. */
     static Applications start(KafkaCluster cluster, Names names, Path dir, boolean eagerCompaction) {
-        names.userTopics().forEach(topic -> Records.create(cluster, topic, Names.PARTITIONS, 1));
+        names.userTopics()
+                .forEach(topic -> Records.create(
+                        cluster, topic, Names.PARTITIONS, cluster.brokers().size()));
         return run(cluster, names, FIRST_RUN, dir, eagerCompaction);
     }
 

@@ -9,6 +9,7 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -66,7 +67,8 @@ final class CheckersIT {
     @Test
     void aPlainFailoverWithPausedTopicsBreaksBothApplications() {
         try (Testbed testbed = new Testbed(CLUSTERS)) {
-            Outcome outcome = Round.play(testbed, Scenario.simple(0, Scenario.Lag.PAUSED), Mode.PLAIN, false);
+            Outcome outcome =
+                    Round.play(testbed, Scenario.simple(0, Scenario.Lag.PAUSED), Mode.PLAIN, Optional.empty());
 
             assertThat(outcome.verdicts().get(0).faults()).containsKey(Verdict.Fault.BROKEN_SEQUENCE);
             assertThat(outcome.verdicts().get(1).faults())

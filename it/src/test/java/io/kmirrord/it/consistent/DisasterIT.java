@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +31,8 @@ final class DisasterIT {
     @Tag("invariant")
     void transactionsAheadOfAPausedTopicAreUndone() {
         try (Testbed testbed = new Testbed(CLUSTERS)) {
-            Outcome outcome = Round.play(testbed, Scenario.simple(0, Scenario.Lag.PAUSED), Mode.selected(), false);
+            Outcome outcome =
+                    Round.play(testbed, Scenario.simple(0, Scenario.Lag.PAUSED), Mode.selected(), Optional.empty());
 
             assertThat(outcome.result()).as(outcome::toString).isEqualTo(Outcome.Result.CORRECT);
         }
@@ -50,7 +52,11 @@ final class DisasterIT {
         try (Testbed testbed = new Testbed(CLUSTERS)) {
             for (int i = 0; i < scenarios.size() && errors.size() < MAX_ERRORS; i++) {
                 try {
-                    outcomes.add(Round.play(testbed, scenarios.get(i), Mode.selected(), i + 1 < scenarios.size()));
+                    outcomes.add(Round.play(
+                            testbed,
+                            scenarios.get(i),
+                            Mode.selected(),
+                            scenarios.stream().skip(i + 1).findFirst()));
                 } catch (RuntimeException | AssertionError e) {
                     // The remaining rounds are still informative, on a destination without this round's leftovers.
                     System.out.println("ROUND " + scenarios.get(i) + " ERROR");
@@ -65,8 +71,9 @@ final class DisasterIT {
         assertThat(outcomes).filteredOn(outcome -> !outcome.isAcceptable()).isEmpty();
         assertThat(errors).isEmpty();
         assertThat(outcomes)
-                .as("a failover that was not refused")
-                .anyMatch(outcome -> !outcome.failover().refused());
+                .filteredOn(outcome -> outcome.failover().refused())
+                .as("refusals")
+                .hasSizeLessThanOrEqualTo(outcomes.size() / Scenario.DEFAULT_ROUNDS);
     }
 
     private static void printSummary(List<Outcome> outcomes, int errors) {

@@ -86,14 +86,12 @@ final class JournalIT {
         return AclTable.authorized(builder).property("allow.everyone.if.no.acl.found", "true");
     }
 
-    /** A mirror of the topics NAME-in, NAME-left and NAME-right, and an application that copies from the first to both others. */
+    /** A {@link Copier} and a mirror of its topics. */
     private static final class Application implements AutoCloseable {
         final String name;
         final String prefix;
         final MirrorFixture mirror;
-        private final Producer<String, String> input;
-        private final Producer<String, String> output;
-        private int copied;
+        private final Copier copier;
 
         Application(String name, String prefix) {
             this(name, prefix, source);
@@ -102,11 +100,7 @@ final class JournalIT {
         Application(String name, String prefix, KafkaCluster source) {
             this.name = name;
             this.prefix = prefix;
-            List<String> topics = List.of(name + "-in", name + "-left", name + "-right");
-            topics.forEach(
-                    topic -> Records.create(source, topic, 1, source.brokers().size()));
-            input = Clients.idempotent(source.bootstrapServers());
-            output = Clients.transactional(source.bootstrapServers(), name);
+            copier = new Copier(source, name);
             Map<String, String> settings = new HashMap<>(Map.of(
                     "consistent.failover", "true", "consistent.failover.window.ms", WINDOW_MS, "groups.include", name));
             if (!prefix.isEmpty()) {
@@ -121,19 +115,8 @@ final class JournalIT {
             return new TopicPartition(prefix + name + "-" + suffix, 0);
         }
 
-        @SuppressWarnings("removal") // A group without members has no other way to send offsets to a transaction.
         void copy(int count) {
-            for (int i = 0; i < count; i++) {
-                String value = Integer.toString(copied++);
-                answer(input.send(new ProducerRecord<>(name + "-in", value, value)));
-                output.beginTransaction();
-                answer(output.send(new ProducerRecord<>(name + "-left", value, value)));
-                answer(output.send(new ProducerRecord<>(name + "-right", value, value)));
-                output.sendOffsetsToTransaction(
-                        Map.of(new TopicPartition(name + "-in", 0), new OffsetAndMetadata(copied)),
-                        new ConsumerGroupMetadata(name));
-                output.commitTransaction();
-            }
+            copier.copy(count);
         }
 
         int committed(String suffix) {
@@ -146,7 +129,9 @@ final class JournalIT {
 
         /** Waits until a failover would keep everything. */
         void awaitRecoveryPoint() {
-            Await.until("all is replicated", () -> committed("left") == copied && committed("right") == copied);
+            Await.until(
+                    "all is replicated",
+                    () -> committed("left") == copier.copied() && committed("right") == copier.copied());
             Await.until("a recovery point that truncates nothing", () -> {
                 Console plan = Console.at(site.cluster(), "plan", "failover", name, "--consistent", "-o", "json");
                 return plan.exitCode() == 0 && plan.out().contains("\"truncatedOffsets\" : 0");
@@ -178,8 +163,7 @@ final class JournalIT {
 
         @Override
         public void close() {
-            input.close();
-            output.close();
+            copier.close();
         }
     }
 
@@ -249,7 +233,7 @@ final class JournalIT {
 
             Console refused = Console.at(site.cluster(), "failover", app.name, "--consistent", "--yes");
             assertThat(refused.exitCode()).as(refused.toString()).isEqualTo(Mode.REFUSED);
-            assertThat(refused.err()).contains("partition late-right-0 ends at offset");
+            assertThat(refused.err()).contains("partition late-right-0 ends at offset", "--confirm-loss");
             assertThat(site.offsets().of(topics)).isEqualTo(before);
 
             app.copy(1);
@@ -300,7 +284,7 @@ final class JournalIT {
                     "a later recording is in the journal",
                     () -> Committed.records(site.cluster(), app.journal().topic()).stream()
                             .dropWhile(entry -> !entry.value().contains(reason))
-                            .anyMatch(entry -> entry.key().contains("/round/")));
+                            .anyMatch(entry -> entry.key().contains("/round-2/")));
             newer.nodes().forEach(KafkaNode::kill);
             site.daemons().byNode().values().forEach(daemon -> {
                 daemon.kill();

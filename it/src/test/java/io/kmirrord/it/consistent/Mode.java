@@ -11,7 +11,10 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The kind of failover under test. */
 enum Mode {
@@ -30,8 +33,21 @@ enum Mode {
         return run(fixture, "plan", "failover", fixture.mirror());
     }
 
+    /** Fails over all topics, and accepts an old recovery point with the command that the rejection prints. */
     Response failover(MirrorFixture fixture) {
-        return run(fixture, "failover", fixture.mirror(), "--yes", "--timeout", Await.TIMEOUT.toSeconds() + "s");
+        List<String> command =
+                List.of("failover", fixture.mirror(), "--yes", "--timeout", Await.TIMEOUT.toSeconds() + "s");
+        Response first = run(fixture, command.toArray(String[]::new));
+        return first.advice()
+                .filter(advice -> !advice.contains("--exclude"))
+                .map(advice -> run(
+                        fixture,
+                        Stream.concat(
+                                        command.stream(),
+                                        advice.stream().dropWhile(word -> !word.equals("--confirm-loss")))
+                                .toArray(String[]::new)))
+                .map(second -> new Response(second.console(), second.elapsed(), second.extraLossMs(), true))
+                .orElse(first);
     }
 
     private Response run(MirrorFixture fixture, String... command) {
@@ -44,21 +60,36 @@ enum Mode {
                 .as("exit code of %s%n%s%n%s", arguments, console.out(), console.err())
                 .isIn(this == CONSISTENT ? List.of(0, REFUSED) : List.of(0));
         if (this == PLAIN || console.exitCode() == REFUSED) {
-            return new Response(console, elapsed, OptionalLong.empty());
+            return new Response(console, elapsed, OptionalLong.empty(), false);
         }
         try {
             JsonNode loss = console.json().path("recoveryPoint").path("extraLossMs");
             assertThat(loss.isNumber())
                     .as("recoveryPoint.extraLossMs in %s", console.out())
                     .isTrue();
-            return new Response(console, elapsed, OptionalLong.of(loss.asLong()));
+            return new Response(console, elapsed, OptionalLong.of(loss.asLong()), false);
         } catch (IOException e) {
             throw new UncheckedIOException(arguments + " printed no JSON: " + console.out(), e);
         }
     }
 
-    /** The result of a command that succeeded or was refused. */
-    record Response(Console console, Duration elapsed, OptionalLong extraLossMs) {
+    /**
+     * The result of a command that succeeded or was refused.
+     *
+     * @param confirmed whether it needed {@code --confirm-loss}
+     */
+    record Response(Console console, Duration elapsed, OptionalLong extraLossMs, boolean confirmed) {
+        private static final Pattern ADVICE = Pattern.compile("run `mirrorctl (failover \\S+ --consistent [^`]+)`");
+
+        /** Returns the arguments of the consistent failover that a refusal recommends. */
+        Optional<List<String>> advice() {
+            return ADVICE.matcher(message())
+                    .results()
+                    .findFirst()
+                    .filter(any -> refused())
+                    .map(found -> List.of(found.group(1).split(" ")));
+        }
+
         boolean refused() {
             return console.exitCode() == REFUSED;
         }

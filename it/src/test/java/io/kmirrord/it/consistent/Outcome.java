@@ -40,10 +40,11 @@ record Outcome(Scenario scenario, Mode.Response failover, boolean daemonKilled, 
         OptionalLong loss = failover.extraLossMs();
         return String.format(
                 Locale.ROOT,
-                "%s%s %s extraLossMs=%s command=%.1fs %s",
+                "%s%s %s%s extraLossMs=%s command=%.1fs %s",
                 scenario,
                 scenario.daemonKill() && !daemonKilled ? "(missed)" : "",
                 result(),
+                failover.confirmed() ? "(confirmed)" : "",
                 loss.isPresent() ? Long.toString(loss.getAsLong()) : "-",
                 failover.elapsed().toMillis() / 1000.0,
                 failover.refused() ? failover.message() : verdicts);

@@ -4,6 +4,7 @@ package io.kmirrord.it.consistent;
 import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.it.consistent.Scenario.Event;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
@@ -20,20 +21,28 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
 /** One disaster: load on a new source, SIGKILL, failover, and the applications' restart on the destination. Not thread-safe. */
 final class Round {
     private static final int THROTTLE_BYTES_PER_SECOND = 200_000;
+    /** Less than the applications write. */
+    private static final int SLOW_BYTES_PER_SECOND = 8_000;
+
     /** Keeps a credit below the maximum record size. */
     private static final int MAX_INFLATION = 16;
 
@@ -50,6 +59,8 @@ final class Round {
     private final SplittableRandom random;
     private final StringBuilder history = new StringBuilder();
     private final long startNanos = System.nanoTime();
+    private final List<String> addedTopics = new ArrayList<>();
+    private Optional<TopicPartition> expiring = Optional.empty();
     private boolean daemonKilled;
 
     private Round(Testbed testbed, Scenario scenario, Mode mode) {
@@ -64,12 +75,12 @@ final class Round {
     /**
      * Plays a round and prints its outcome. The topics and the source's files are kept if a consistent failover gave a wrong result.
      *
-     * @param another whether to prepare the source of another round
+     * @param next the round whose source to prepare
      */
-    static Outcome play(Testbed testbed, Scenario scenario, Mode mode, boolean another) {
+    static Outcome play(Testbed testbed, Scenario scenario, Mode mode, Optional<Scenario> next) {
         Round round = new Round(testbed, scenario, mode);
         try {
-            return round.play(another);
+            return round.play(next);
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(scenario + " did not finish\n" + round.history + round.fixture.daemonLogs(), e);
         } finally {
@@ -78,10 +89,14 @@ final class Round {
         }
     }
 
-    private Outcome play(boolean another) {
+    private Outcome play(Optional<Scenario> next) {
         note("mirror " + names.mirror() + " of " + fixture.source().dir() + " in "
                 + fixture.destination().dir());
         runUntilDisaster();
+        expiring.ifPresent(partition -> Preludes.expire(fixture, partition));
+        if (scenario.has(Event.LATE_OPERATOR)) {
+            Await.until("the operator comes", after(Testbed.SHORT_WINDOW.multipliedBy(3)));
+        }
         Map<TopicPartition, Offsets> before = destinationOffsets();
         note("source killed; destination: " + before);
         Mode.Response failover = scenario.daemonKill() ? failoverWithDaemonKill() : mode.failover(fixture);
@@ -99,7 +114,8 @@ final class Round {
         names.topics()
                 .forEach(topic -> fixture.mirrors()
                         .awaitState(names.mirror(), topic, Names.PARTITIONS, StateName.STOPPED, Await.TIMEOUT));
-        Outcome outcome = another ? testbed.whileNextSourceStarts(() -> check(failover)) : check(failover);
+        Outcome outcome = next.map(one -> testbed.whileNextSourceStarts(one, () -> check(failover)))
+                .orElseGet(() -> check(failover));
         System.out.println("ROUND " + outcome + " round="
                 + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds() + "s");
         if (!outcome.isAcceptable() || Boolean.getBoolean("consistent.verbose")) {
@@ -111,7 +127,8 @@ final class Round {
 
     private void runUntilDisaster() {
         try (Applications applications =
-                Applications.start(fixture.source(), names, testbed.dir(), scenario.cleaner())) {
+                        Applications.start(fixture.source(), names, testbed.dir(), scenario.cleaner());
+                Preludes preludes = new Preludes(fixture)) {
             Testbed.startMirroring(fixture, names.topics());
             note("mirroring");
             applications.feed(random.nextLong());
@@ -126,14 +143,59 @@ final class Round {
             }
             Testbed.awaitRecoveryPoint(fixture, mode);
             note("plan failover succeeds");
+            playEvents(preludes, applications);
             if (scenario.lag() != Scenario.Lag.NONE) {
                 restrictMirror();
                 awaitLag(applications, Duration.ofMillis(random.nextLong(1_000, 2_500)));
                 note("mirror lags");
             }
+            damageLinks(applications);
             applications.awaitProgress(1 + random.nextInt(MAX_TRANSFERS_BEFORE_KILL));
             fixture.source().nodes().forEach(KafkaNode::kill);
         }
+    }
+
+    /** Does not wait for another recovery point: the disaster can follow the last event immediately. */
+    private void playEvents(Preludes preludes, Applications applications) {
+        List<Event> events = new ArrayList<>(scenario.events());
+        Collections.shuffle(events, new Random(random.nextLong()));
+        for (Event event : events) {
+            note(event.toString());
+            switch (event) {
+                case DELETED_TOPIC -> preludes.deleteTopic();
+                case FOREIGN_TRANSACTION -> {
+                    preludes.holdForeignTransaction();
+                    preludes.discoverTopic();
+                }
+                case IDLE_GROUP -> preludes.startFromLatest();
+                case EXPIRED_TOPIC -> expiring = Optional.of(preludes.startShortLived());
+                case MANY_GROUPS -> preludes.commitUnrelatedGroups();
+                case ROLLING_RESTARTS -> {
+                    preludes.restartBothClusters();
+                    applications.awaitProgress(1);
+                }
+                case SLOW_LINK, CUT_LINK, LATE_OPERATOR -> note("follows the lag");
+            }
+        }
+        addedTopics.addAll(preludes.topics());
+    }
+
+    private void damageLinks(Applications applications) {
+        if (scenario.has(Event.SLOW_LINK)) {
+            testbed.links().slowDown(SLOW_BYTES_PER_SECOND);
+        }
+        if (scenario.has(Event.CUT_LINK)) {
+            testbed.links().cutLast();
+        }
+        if (scenario.has(Event.SLOW_LINK) || scenario.has(Event.CUT_LINK)) {
+            note("links damaged");
+            applications.await("two windows have passed", after(Testbed.SHORT_WINDOW.multipliedBy(2)));
+        }
+    }
+
+    private static BooleanSupplier after(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        return () -> System.nanoTime() - end >= 0;
     }
 
     /** Otherwise a correct recovery point could precede all output, and the round would prove nothing. */
@@ -265,7 +327,9 @@ final class Round {
         Outcome outcome = new Outcome(scenario, failover, daemonKilled, verdicts);
         if (outcome.isAcceptable() || mode == Mode.PLAIN) {
             mirrorctl("delete", names.mirror(), "--yes");
-            answer(admin.deleteTopics(names.topics()).all());
+            answer(admin.deleteTopics(Stream.concat(names.topics().stream(), addedTopics.stream())
+                            .toList())
+                    .all());
             fixture.source().deleteFiles();
         }
         return outcome;

@@ -2,9 +2,13 @@
 package io.kmirrord.it.consistent;
 
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The conditions of one disaster. The seed also determines the load and the moments of the kills, but not the timing of processes.
@@ -12,6 +16,7 @@ import java.util.stream.LongStream;
  * @param replicas brokers of the destination, each with a replica of every partition
  * @param cleaner whether the changelog is compacted on both clusters before the source is killed
  * @param daemonKill whether a daemon is killed and restarted during the failover command
+ * @param events what else precedes the command
  */
 record Scenario(
         long seed,
@@ -20,9 +25,10 @@ record Scenario(
         int roundTripMs,
         Lag lag,
         boolean cleaner,
-        boolean daemonKill) {
-    static final int DEFAULT_ROUNDS = 30;
-    /** {@link ScenarioTest} shows that the rounds from this seed combine every two factors. */
+        boolean daemonKill,
+        Set<Event> events) {
+    static final int DEFAULT_ROUNDS = 40;
+    /** {@link ScenarioTest} shows that the rounds from this seed are spread over all factors. */
     static final long DEFAULT_SEED = 210;
 
     private static final int MAX_SEEDS = 100_000;
@@ -38,6 +44,21 @@ record Scenario(
         PAUSED
     }
 
+    /** The events of {@link Preludes} and {@link SourceLinks}. */
+    enum Event {
+        DELETED_TOPIC,
+        FOREIGN_TRANSACTION,
+        IDLE_GROUP,
+        EXPIRED_TOPIC,
+        MANY_GROUPS,
+        ROLLING_RESTARTS,
+        /** For longer than the window before the kill, like {@link #CUT_LINK}. */
+        SLOW_LINK,
+        CUT_LINK,
+        /** The command comes several windows after the kill. */
+        LATE_OPERATOR
+    }
+
     static Scenario of(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         // The conditions that lengthen a round occur in a third of the rounds.
@@ -48,12 +69,28 @@ record Scenario(
                 random.nextBoolean() ? 100 : 0,
                 random.nextInt(5) < 2 ? Lag.NONE : Lag.values()[1 + random.nextInt(3)],
                 random.nextInt(3) == 0,
-                random.nextInt(3) == 0);
+                random.nextInt(3) == 0,
+                Stream.of(Event.values())
+                        .filter(event -> random.nextInt(5) == 0)
+                        .collect(Collectors.toCollection(() -> EnumSet.noneOf(Event.class))));
+    }
+
+    boolean has(Event event) {
+        return events.contains(event);
+    }
+
+    int sourceBrokers() {
+        return has(Event.ROLLING_RESTARTS) || has(Event.CUT_LINK) ? 2 : 1;
+    }
+
+    /** Returns whether the round waits for a window, which should then not last the default minute. */
+    boolean hasShortWindow() {
+        return cleaner || has(Event.SLOW_LINK) || has(Event.CUT_LINK) || has(Event.LATE_OPERATOR);
     }
 
     /** Returns the cheapest scenario with this lag. */
     static Scenario simple(int roundTripMs, Lag lag) {
-        return new Scenario(0, 2, 1, roundTripMs, lag, false, false);
+        return new Scenario(0, 2, 1, roundTripMs, lag, false, false, Set.of());
     }
 
     /** Returns the scenarios of consecutive seeds that have all the given {@link #factors}, grouped by destination. */
@@ -67,13 +104,15 @@ record Scenario(
     }
 
     List<String> factors() {
-        return List.of(
+        Stream<String> conditions = Stream.of(
                 "version=" + transactionVersion,
                 "replicas=" + replicas,
                 "rtt=" + roundTripMs,
                 "lag=" + lag,
                 "cleaner=" + cleaner,
                 "daemonKill=" + daemonKill);
+        return Stream.concat(conditions, events.stream().map(event -> "event=" + event))
+                .toList();
     }
 
     @Override

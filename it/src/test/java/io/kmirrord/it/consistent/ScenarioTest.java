@@ -13,13 +13,18 @@ final class ScenarioTest {
     private static Set<String> pairs(List<Scenario> scenarios) {
         Set<String> pairs = new TreeSet<>();
         for (Scenario scenario : scenarios) {
-            scenario.factors().forEach(one -> scenario.factors().forEach(other -> pairs.add(one + " " + other)));
+            for (String one : scenario.factors()) {
+                scenario.factors().stream()
+                        .filter(other -> !other.startsWith("event=")
+                                && (!one.startsWith("event=") || other.matches("(version|replicas)=.*")))
+                        .forEach(other -> pairs.add(one + " " + other));
+            }
         }
         return pairs;
     }
 
     @Test
-    void theDefaultRoundsCombineEveryTwoFactors() {
+    void theDefaultRoundsCombineEveryTwoConditionsAndEachEventWithBothVersionsAndSizes() {
         assertThat(pairs(Scenario.select(Scenario.DEFAULT_SEED, Scenario.DEFAULT_ROUNDS, List.of())))
                 .containsAll(pairs(Scenario.select(0, 10_000, List.of())));
     }

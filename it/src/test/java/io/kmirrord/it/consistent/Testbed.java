@@ -5,19 +5,19 @@ import static io.kmirrord.it.fixture.AdminAnswers.answer;
 
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Site;
+import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
-import io.kmirrord.testkit.fault.FaultLink;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -25,18 +25,19 @@ import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.jspecify.annotations.Nullable;
 
-/** A destination that lasts for many rounds, and a new single-node source for each round. Not thread-safe. */
+/** A destination that lasts for many rounds, and a new source for each round. Not thread-safe. */
 final class Testbed implements AutoCloseable {
     /** Mirrors and folders need names that are unique in a test class. */
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
     private static final String TRANSACTION_VERSION = "transaction.version";
-    /** The destination compacts only what is older than the window, and a round should not last the default minute. */
-    private static final String CLEANER_WINDOW_MS = System.getProperty("consistent.cleaner.window.ms", "8000");
+    /** See {@link Scenario#hasShortWindow}. */
+    static final Duration SHORT_WINDOW = Duration.ofMillis(Long.getLong("consistent.cleaner.window.ms", 8_000));
 
     private final Clusters clusters;
     private @Nullable Site destination;
     private @Nullable KafkaCluster nextSource;
+    private @Nullable SourceLinks links;
 
     Testbed(Clusters clusters) {
         this.clusters = clusters;
@@ -46,54 +47,72 @@ final class Testbed implements AutoCloseable {
         return clusters.dir();
     }
 
-    private static KafkaClusterBuilder brokers(int count) {
-        return KafkaCluster.builder()
-                .brokers(count)
-                .property("offsets.topic.num.partitions", "2")
+    static int nextNumber() {
+        return NUMBERS.incrementAndGet();
+    }
+
+    /** Returns the links of the last mirror. */
+    SourceLinks links() {
+        return Objects.requireNonNull(links);
+    }
+
+    /** Makes brokers apply their retention within a second instead of five minutes. */
+    static KafkaClusterBuilder expiringSoon(KafkaClusterBuilder builder) {
+        return builder.property("log.retention.check.interval.ms", "1000")
+                .property("log.initial.task.delay.ms", "1000");
+    }
+
+    private static KafkaClusterBuilder small(KafkaClusterBuilder builder) {
+        return builder.property("offsets.topic.num.partitions", "2")
                 .property("transaction.state.log.num.partitions", "2")
                 .property("log.cleaner.backoff.ms", "500");
     }
 
     /** A new source avoids the log recovery of a killed one, and the wait for its old registration to expire. */
     KafkaCluster startSource() {
-        return clusters.start("source-" + NUMBERS.incrementAndGet(), brokers(1));
+        return startSource(1);
+    }
+
+    private KafkaCluster startSource(int brokers) {
+        return clusters.start(
+                "source-" + nextNumber(),
+                small(
+                        brokers == 1
+                                ? KafkaCluster.builder().brokers(1)
+                                : Sites.source().property("default.replication.factor", "2")));
     }
 
     /** Runs a task while the source of the next round starts. */
-    <T> T whileNextSourceStarts(Supplier<T> task) {
-        return clusters.both(task, () -> nextSource = startSource(), (result, source) -> result);
+    <T> T whileNextSourceStarts(Scenario next, Supplier<T> task) {
+        return clusters.both(task, () -> nextSource = startSource(next.sourceBrokers()), (result, source) -> result);
     }
 
     /** Defines a mirror of a new source, without topics. The caller closes the source, but not the fixture. */
     MirrorFixture newMirror(Scenario scenario, Mode mode) {
         KafkaCluster ready = nextSource;
+        Optional.ofNullable(links).ifPresent(SourceLinks::close);
         nextSource = null;
         return clusters.both(
-                () -> withTransactionVersion(ready != null ? ready : startSource(), scenario.transactionVersion()),
+                () -> withTransactionVersion(
+                        ready != null ? ready : startSource(scenario.sourceBrokers()), scenario.transactionVersion()),
                 () -> destination(scenario.replicas()),
                 (source, site) -> {
                     Names names = new Names("round" + NUMBERS.incrementAndGet());
                     Map<String, String> settings = new HashMap<>(Map.of("groups.include", names.pattern()));
                     if (mode == Mode.CONSISTENT) {
                         settings.put("consistent.failover", "true");
-                        if (scenario.cleaner()) {
-                            settings.put("consistent.failover.window.ms", CLEANER_WINDOW_MS);
+                        if (scenario.hasShortWindow()) {
+                            settings.put("consistent.failover.window.ms", Long.toString(SHORT_WINDOW.toMillis()));
                         }
                     }
-                    if (scenario.roundTripMs() > 0) {
-                        String relay = relay(source, Duration.ofMillis(scenario.roundTripMs()));
-                        settings.put("source.bootstrap.servers", relay);
-                        settings.put("source.address.map", source.bootstrapServers() + "=" + relay);
+                    if (scenario.roundTripMs() > 0
+                            || scenario.has(Scenario.Event.SLOW_LINK)
+                            || scenario.has(Scenario.Event.CUT_LINK)) {
+                        links = clusters.manage(SourceLinks.open(source, Duration.ofMillis(scenario.roundTripMs())));
+                        settings.putAll(links.settings());
                     }
                     return MirrorFixture.between(clusters, names.mirror(), source, site, settings);
                 });
-    }
-
-    private String relay(KafkaCluster source, Duration roundTrip) {
-        int port = source.brokers().get(0).plan().port();
-        FaultLink link = clusters.manage(FaultLink.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-        link.change(good -> good.withDelay(roundTrip.dividedBy(2)));
-        return "127.0.0.1:" + link.address().getPort();
     }
 
     private Site destination(int replicas) {
@@ -101,8 +120,10 @@ final class Testbed implements AutoCloseable {
             discardDestination();
         }
         if (destination == null) {
-            destination = clusters.manage(
-                    Site.start(clusters, "destination-" + NUMBERS.incrementAndGet(), brokers(replicas)));
+            destination = clusters.manage(Site.start(
+                    clusters,
+                    "destination-" + NUMBERS.incrementAndGet(),
+                    expiringSoon(small(KafkaCluster.builder().brokers(replicas)))));
         }
         return destination;
     }
