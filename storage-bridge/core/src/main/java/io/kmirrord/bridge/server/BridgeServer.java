@@ -70,6 +70,10 @@ public final class BridgeServer implements AutoCloseable {
         return counters;
     }
 
+    Dispatcher dispatcher() {
+        return dispatcher;
+    }
+
     MemoryBudget memory() {
         return memory;
     }

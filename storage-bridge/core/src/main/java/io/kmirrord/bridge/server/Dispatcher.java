@@ -140,9 +140,14 @@ final class Dispatcher {
     }
 
     private void notStarted(Connection connection, long correlationId, BodyBuffer body, Throwable problem) {
-        if (!closed) {
-            limiter.error("thread", "storage bridge: no thread for a request", problem);
+        if (closed) {
+            // Dropped like the queued requests: the client learns of the end from its connection, and not of an
+            // overload.
+            body.release();
+            counters.requestsInFlight.decrementAndGet();
+            return;
         }
+        limiter.error("thread", "storage bridge: no thread for a request", problem);
         String message = "no thread for the request: " + problem + "; retry later";
         finish(connection, correlationId, body, new Response.Refused(ErrorCode.OVERLOADED, -1, message));
     }

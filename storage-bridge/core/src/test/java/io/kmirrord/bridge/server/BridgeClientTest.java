@@ -68,6 +68,22 @@ class BridgeClientTest {
     }
 
     @Test
+    void aRequestThatMeetsAClosingServerIsLostAndNotOverloaded() throws Exception {
+        try (ServerFixture fixture = new ServerFixture(Map.of())) {
+            BridgeClient client = fixture.client();
+            client.hello().get(10, TimeUnit.SECONDS);
+            ServerCounters counters = fixture.server().counters();
+            long before = counters.requestsTotal.get();
+            fixture.server().dispatcher().close();
+            Sent sent = new Sent(client, append(0, 0, ByteBuffer.allocate(10)));
+            await("the request", () -> counters.requestsTotal.get() > before && counters.requestsInFlight.get() == 0);
+            fixture.server().close();
+            assertThat(sent.failure()).isInstanceOf(IOException.class);
+            assertThat(fixture.operations.ran).isEmpty();
+        }
+    }
+
+    @Test
     void withoutABridgeRequestsFailAtOnceAndSayWhy() throws Exception {
         Path nowhere = Files.createTempDirectory("kmw").resolve("no.sock");
         try (BridgeClient client = BridgeClients.connect(ClientConfig.of(nowhere, "test"))) {
