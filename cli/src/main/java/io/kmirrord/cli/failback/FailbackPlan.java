@@ -129,6 +129,11 @@ public record FailbackPlan(
         }
     }
 
+    /** Returns the groups for which the daemon may reject the truncation; none if nothing is truncated or they are unknown. */
+    public Set<String> consumersInTheWay() {
+        return divergence.tails().isEmpty() ? Set.of() : liveGroups.orElse(Set.of());
+    }
+
     /** Returns the steps, each as a verb phrase; none if an earlier run has started every topic. */
     public List<String> steps() {
         List<String> steps = new ArrayList<>();
@@ -195,6 +200,11 @@ public record FailbackPlan(
                 .leftOut()
                 .forEach(topic ->
                         notes.add("would leave out " + topic.topic() + ": " + topic.reason() + "; " + topic.remedy()));
+        if (!consumersInTheWay().isEmpty()) {
+            notes.add("would wait up to --timeout for the members of these groups to leave " + returned() + ": "
+                    + Texts.some(consumersInTheWay()) + ". Members from before the outage expire one session timeout"
+                    + " (45 s by default) after " + returned() + " has returned");
+        }
         missing(consent).ifPresent(notes::add);
         return new ChangeReport(
                 "failback", reverse.name(), ChangeReport.Phase.DRY_RUN, steps(), List.of(), notes, details());

@@ -4,7 +4,13 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,15 +64,32 @@ final class FailbackCommand extends MirrorVerb {
             plan.requireStandby(consent);
             plan.requireConsent(consent);
             agreement.require(this, VERB, plan.steps());
-            return pair.of(plan.direction().returned()).change(returned -> reverse(returned, plan));
+            return pair.of(plan.direction().returned()).change(returned -> reverse(pair, returned, plan));
         }
     }
 
-    private int reverse(Destination returned, FailbackPlan plan) {
+    private int reverse(ClusterPair pair, Destination returned, FailbackPlan plan) {
         Reversal reversal = new Reversal(this, VERB, change, returned, plan.reverse());
         if (plan.reverse().create().isPresent() && !reversal.check()) {
             return ExitCode.REFUSED;
         }
+        if (change.waits() && !confirmConsumers && !plan.consumersInTheWay().isEmpty()) {
+            awaitConsumers(pair.of(plan.direction().returned()), returned, plan);
+        }
         return reversal.start(plan.direction().started(), plan.divergence().written(), confirmConsumers, plan::review);
+    }
+
+    /**
+     * A restarted group coordinator reloads the members that it had, and gives each a whole session timeout. This only
+     * delays the start: the daemon checks the groups itself, and rejects the start if members remain.
+     */
+    private void awaitConsumers(PairedCluster cluster, Destination returned, FailbackPlan plan) {
+        note(VERB + " " + mirror + ": waiting up to --timeout for the members of these groups to leave "
+                + cluster.name() + ": " + Texts.some(plan.consumersInTheWay()));
+        Set<String> topics = plan.divergence().truncated().stream()
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
+        new Waiter(returned, context().clock(), change.timeout(), true, progress(""), "no topic was changed")
+                .until(() -> cluster.look(lookup -> lookup.liveGroups(topics)), Optional.of(Set.of())::equals);
     }
 }

@@ -56,6 +56,8 @@ public final class FakeCluster {
     /** The groups of {@link #groups} that have members; null if they cannot be listed. */
     public @Nullable Set<String> liveGroups = Set.of();
 
+    public Runnable beforeListingGroups = () -> {};
+
     /** Groups whose offsets cannot be read. */
     public Set<String> deniedGroups = Set.of();
 
@@ -240,6 +242,7 @@ public final class FakeCluster {
 
         @Override
         public Optional<Set<String>> liveGroups(Set<String> names) {
+            beforeListingGroups.run();
             return Optional.ofNullable(liveGroups)
                     .map(live -> live.stream()
                             .filter(group -> groups.getOrDefault(group, Set.of()).stream()

@@ -17,8 +17,11 @@ import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** East has taken over the topic orders at offset 100, and west has returned with 12 records that east lacks. */
 final class FailbackCommandTest extends FailedOverClusters {
@@ -178,7 +181,55 @@ final class FailbackCommandTest extends FailedOverClusters {
         west.liveGroups = Set.of("billing", "unrelated");
         assertThat(rejected(ExitCode.REFUSED, "--cluster east failback west --confirm-loss 12 --yes"))
                 .contains("KM2029", "billing", "--active east");
+        run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --active east --confirm-consumers");
+    }
+
+    /** Gives the group billing a member on west, which that many listings show. Returns the count of listings that remain. */
+    private AtomicInteger memberOnWest(int listings) {
+        AtomicInteger left = new AtomicInteger(listings);
+        west.groups.put("billing", Set.of(ORDERS));
+        west.liveGroups = Set.of("billing");
+        west.beforeListingGroups = () -> {
+            if (left.getAndDecrement() == 0) {
+                west.liveGroups = Set.of();
+            }
+        };
+        return left;
+    }
+
+    @Test
+    void theStartIsRequestedOnlyAfterTheMembersOfTheReturnedClusterHaveExpired() {
+        AtomicInteger left = memberOnWest(4);
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out()).contains("--timeout");
+
         run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --active east");
+
+        assertThat(left).hasValue(-1);
+        assertThat(written(west, DaemonRequest.StartRequest.class))
+                .singleElement()
+                .matches(start -> !start.confirmConsumers());
+    }
+
+    @Test
+    void membersThatStayAreLeftToTheDaemonWithoutConsent() {
+        memberOnWest(Integer.MAX_VALUE);
+
+        run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --active east --timeout 1s");
+
+        assertThat(written(west, DaemonRequest.StartRequest.class))
+                .singleElement()
+                .matches(start -> !start.confirmConsumers());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"112, --confirm-loss 12 --confirm-consumers", "112, --confirm-loss 12 --no-wait", "100, --yes"})
+    void membersAreNotAwaitedWithConsentOrWithoutATruncation(long end, String options) {
+        AtomicInteger left = memberOnWest(4);
+        west.offsets.put(ORDERS, new LogOffsets(0, end, -1));
+
+        run(ExitCode.OK, "--cluster east failback west --active east " + options);
+
+        assertThat(left).as("only the plan lists the groups").hasValue(3);
     }
 
     private void markAsDrill(String topic) {

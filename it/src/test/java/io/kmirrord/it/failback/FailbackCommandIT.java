@@ -16,7 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -146,5 +148,37 @@ final class FailbackCommandIT {
 
         awaitEqual(east, "west", ORDERS, 162);
         awaitEqual(east, "west", LATER, 6);
+    }
+
+    @Test
+    @Order(5)
+    void aRunningConsumerIsRejectedAndOneFromBeforeTheOutageIsAwaited() {
+        run(ExitCode.OK, "--cluster east failover west --yes");
+        Records.write(west.cluster(), ORDERS, 4, "never replicated");
+        Records.write(east.cluster(), ORDERS, 10, "on east again");
+        String failback = "--cluster east failback west --yes --confirm-loss 4 --active east --timeout ";
+        // A static member does not leave its group when it is closed.
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of(
+                        "bootstrap.servers", west.cluster().bootstrapServers(),
+                        "group.id", "billing",
+                        "group.instance.id", "billing-1",
+                        "session.timeout.ms", "30000",
+                        "auto.offset.reset", "earliest"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.subscribe(List.of(ORDERS.topic()));
+            assertThat(Poll.until(
+                            SOON, () -> !consumer.poll(Duration.ofMillis(100)).isEmpty()))
+                    .isTrue();
+            assertThat(run(ExitCode.REFUSED, failback + "20s")).contains("KM2015", "ACTIVE_CONSUMERS", "billing");
+            assertThat(end(west, ORDERS)).isEqualTo(166);
+        }
+        west.cluster().node(1).kill();
+        west.cluster().node(1).start();
+
+        run(ExitCode.OK, failback + "3m");
+
+        awaitEqual(west, "east", ORDERS, 173);
     }
 }

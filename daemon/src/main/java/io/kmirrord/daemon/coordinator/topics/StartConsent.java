@@ -69,7 +69,8 @@ record StartConsent(LocalRecords local, TruncatedReaders groups) {
         if (consumers) {
             causes.add(
                     "active consumers of the truncated partitions could skip or reread records when the offsets are reused"
-                            + " (groups: " + NameList.of(groups.activeGroups()) + ")");
+                            + " (groups: " + NameList.of(groups.activeGroups())
+                            + "; a member that has ended without leaving counts until its session times out, 45 s by default)");
             steps.add("stop those consumers or pass --confirm-consumers");
         }
         return new Refusal(
