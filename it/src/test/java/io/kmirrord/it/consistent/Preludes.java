@@ -93,6 +93,18 @@ final class Preludes implements AutoCloseable {
                                 .get(partition))
                         .filter(offsets -> offsets.highWatermark() == OLD_RECORDS)
                         .isPresent());
+        if (Mode.selected() == Mode.CONSISTENT) {
+            awaitFirstPoint(partition.topic());
+        }
+    }
+
+    /** A topic's first point follows its start by a few seconds. The plan of the whole mirror would wait for the applications too. */
+    private void awaitFirstPoint(String topic) {
+        Await.until(
+                topic + " has a recovery point",
+                () -> Console.at(fixture.destination(), "plan", "failover", mirror, "--consistent", "--topics", topic)
+                                .exitCode()
+                        == 0);
     }
 
     /** Mirrors a topic, and deletes it on the source. */

@@ -155,7 +155,7 @@ final class Round {
         }
     }
 
-    /** Does not wait for another recovery point: the disaster can follow the last event immediately. */
+    /** Does not wait for another recovery point of the applications: the disaster can follow the last event immediately. */
     private void playEvents(Preludes preludes, Applications applications) {
         List<Event> events = new ArrayList<>(scenario.events());
         Collections.shuffle(events, new Random(random.nextLong()));
