@@ -115,13 +115,14 @@ class BackPressureTest {
             fixture.operations.script(request -> new Response.Records(1, 1, ByteBuffer.allocate(1_000_000)));
             for (int peer = 0; peer < 30; peer++) {
                 RawPeer unwilling = fixture.raw().hello();
-                for (int i = 0; i < 5; i++) {
+                // The server does not read a third request from a peer that has two unread responses.
+                for (int i = 0; i < 2; i++) {
                     unwilling.send(i + 2, new Request.Read(ServerFixture.partition(i), 0, 1_000_000));
                 }
             }
             await(
                     "all requests",
-                    () -> fixture.server().counters().requestsTotal.get() == 30 * 6);
+                    () -> fixture.server().counters().requestsTotal.get() == 30 * 3);
             await(
                     "their end",
                     () -> fixture.server().counters().requestsInFlight.get() == 0);
