@@ -112,17 +112,25 @@ class BackPressureTest {
     void manyPeersThatDoNotReadTheirAnswersHoldNoMoreThanTheBudgetTogether() throws Exception {
         Map<String, String> settings = Map.of("max.frame.bytes", "1048576", "buffer.memory.bytes", "2097152");
         try (ServerFixture fixture = new ServerFixture(settings)) {
-            fixture.operations.script(request -> new Response.Records(1, 1, ByteBuffer.allocate(1_000_000)));
+            List<RawPeer> peers = new ArrayList<>();
             for (int peer = 0; peer < 30; peer++) {
-                RawPeer unwilling = fixture.raw().hello();
-                // The server does not read a third request from a peer that has two unread responses.
-                for (int i = 0; i < 2; i++) {
+                peers.add(fixture.raw().hello());
+            }
+            // The server stops reading from a peer with unread responses, so none is ready before the last request.
+            CountDownLatch go = new CountDownLatch(1);
+            fixture.operations.script(request -> {
+                assertThat(go.await(30, TimeUnit.SECONDS)).isTrue();
+                return new Response.Records(1, 1, ByteBuffer.allocate(1_000_000));
+            });
+            for (RawPeer unwilling : peers) {
+                for (int i = 0; i < 5; i++) {
                     unwilling.send(i + 2, new Request.Read(ServerFixture.partition(i), 0, 1_000_000));
                 }
             }
             await(
                     "all requests",
-                    () -> fixture.server().counters().requestsTotal.get() == 30 * 3);
+                    () -> fixture.server().counters().requestsTotal.get() == 30 * 6);
+            go.countDown();
             await(
                     "their end",
                     () -> fixture.server().counters().requestsInFlight.get() == 0);
