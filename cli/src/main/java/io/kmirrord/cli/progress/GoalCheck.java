@@ -130,7 +130,7 @@ public final class GoalCheck {
             return new PartitionResult(goal.topic(), partition, name, GoalStatus.YES, "", "");
         }
         var reason = Reason.ofPartition(desired, partition, state, topic, heartbeats);
-        if (state == null || !isFailedSince(goal, partition, state)) {
+        if (state == null || !isFailedSince(goal, desired, partition, state)) {
             return new PartitionResult(goal.topic(), partition, name, GoalStatus.WAITING, reason, "");
         }
         var failure = state.failure();
@@ -144,9 +144,12 @@ public final class GoalCheck {
                 remedy);
     }
 
-    private static boolean isFailedSince(Goal goal, int partition, Recorded state) {
+    /** A new leader, a restarted daemon and changed settings record an old failure again, with its old revision. */
+    private static boolean isFailedSince(Goal goal, StateView.DesiredTopic desired, int partition, Recorded state) {
+        int revision = state.memory().failedRevision();
         return state.state() == StateName.FAILED
                 && state.id().generation() == goal.generation()
+                && (revision < 0 || revision >= desired.desired().revision())
                 && !state.id().equals(goal.before().get(partition));
     }
 

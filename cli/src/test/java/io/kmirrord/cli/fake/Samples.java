@@ -74,6 +74,13 @@ public final class Samples {
                 recorded(StateName.FAILED, GENERATION, 9, new Failure(code, "broker 3 said so"), attempt, nextRetryMs));
     }
 
+    /** Failed permanently under a revision of the desired state. */
+    public static StateRecord failedUnder(String mirror, String topic, int revision, int step) {
+        Memory memory = Memory.beginning(null).withFailedRevision(revision);
+        Failure failure = new Failure(FailureCode.SOURCE_DIVERGED, "broker 3 said so");
+        return record(mirror, topic, 0, recorded(StateName.FAILED, GENERATION, step, memory, failure, 1, -1));
+    }
+
     public static StateRecord record(String mirror, String topic, int partition, Recorded recorded) {
         return new StateRecord(
                 new RecordKey.MirrorPartitionState(

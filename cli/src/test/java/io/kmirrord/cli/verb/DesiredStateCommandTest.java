@@ -22,6 +22,8 @@ import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.junit.Golden;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class DesiredStateCommandTest {
     private final FakeCluster cluster = west();
@@ -72,6 +74,28 @@ final class DesiredStateCommandTest {
         var run = cluster.run("stop", "west", "--topics", "users", "--timeout", "50ms");
         assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
         assertThat(run.out()).contains("waiting").contains("GAP: broker 3 said so");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recover, 0, waiting", "stop, 0, waiting", "recover, 1, failed", "stop, 1, failed"})
+    void aFailureThatIsRecordedAgainCountsOnlyUnderTheNewRevision(String verb, int revision, String progress) {
+        cluster.state.seed(Samples.failedUnder("west", "users", 0, 9));
+        cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic
+                ? List.of(Samples.failedUnder("west", "users", revision, 10))
+                : List.of());
+        var run = cluster.run(verb, "west", "--topics", "users", "--timeout", "50ms");
+        assertThat(run.exitCode()).isEqualTo(revision == 0 ? ExitCode.TIMEOUT : ExitCode.PARTIAL);
+        assertThat(run.out()).contains(progress);
+    }
+
+    @Test
+    void aRepeatedStopWaitsForAPartitionThatFailedBeforeTheFirst() {
+        cluster.state.seed(Samples.failedUnder("west", "users", 0, 9));
+        assertThat(cluster.run("stop", "west", "--topics", "users", "--no-wait").exitCode())
+                .isEqualTo(ExitCode.OK);
+        assertThat(cluster.run("stop", "west", "--topics", "users", "--timeout", "50ms")
+                        .exitCode())
+                .isEqualTo(ExitCode.TIMEOUT);
     }
 
     @Test
