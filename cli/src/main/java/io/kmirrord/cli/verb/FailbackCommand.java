@@ -64,17 +64,18 @@ final class FailbackCommand extends MirrorVerb {
             plan.requireStandby(consent);
             plan.requireConsent(consent);
             agreement.require(this, VERB, plan.steps());
-            return pair.of(plan.direction().returned()).change(returned -> reverse(pair, returned, plan));
+            PairedCluster cluster = pair.of(plan.direction().returned());
+            return cluster.change(returned -> reverse(cluster, returned, plan));
         }
     }
 
-    private int reverse(ClusterPair pair, Destination returned, FailbackPlan plan) {
+    private int reverse(PairedCluster cluster, Destination returned, FailbackPlan plan) {
         Reversal reversal = new Reversal(this, VERB, change, returned, plan.reverse());
         if (plan.reverse().create().isPresent() && !reversal.check()) {
             return ExitCode.REFUSED;
         }
         if (change.waits() && !confirmConsumers && !plan.consumersInTheWay().isEmpty()) {
-            awaitConsumers(pair.of(plan.direction().returned()), returned, plan);
+            awaitConsumers(cluster, returned, plan);
         }
         return reversal.start(plan.direction().started(), plan.divergence().written(), confirmConsumers, plan::review);
     }

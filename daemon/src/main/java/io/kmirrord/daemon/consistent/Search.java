@@ -37,8 +37,6 @@ final class Search {
     /** After this, no further plan is tried: the journal can have any number of recordings and sets. */
     private static final Duration MOST_TIME = Duration.ofMinutes(2);
 
-    private static final String EARLIER = ". No earlier point remains: ";
-
     private final Scope scope;
     private final LocalLogs logs;
     private final Contents contents;
@@ -113,12 +111,13 @@ final class Search {
     /** Gives each set its point in the newest recording that has one. */
     private List<Verdict> inSeries(List<Outline> series, List<TopicSet> sets) {
         List<Verdict> points = new ArrayList<>();
-        Map<TopicSet, Verdict.Blocked> blocked = new LinkedHashMap<>();
+        Map<TopicSet, List<Verdict.Blocked>> blocked = new LinkedHashMap<>();
         List<TopicSet> open = sets;
         for (Outline outline : series) {
             for (Verdict verdict : open.isEmpty() ? List.<Verdict>of() : verdicts(outline, open)) {
                 if (verdict instanceof Verdict.Blocked one) {
-                    blocked.merge(one.sets().get(0), one, Search::merged);
+                    blocked.computeIfAbsent(one.sets().get(0), set -> new ArrayList<>())
+                            .add(one);
                 } else {
                     points.add(verdict);
                     verdict.sets().forEach(blocked::remove);
@@ -126,17 +125,8 @@ final class Search {
             }
             open = List.copyOf(blocked.keySet());
         }
-        return Stream.concat(points.stream(), blocked.values().stream()).toList();
-    }
-
-    /** The newest recording shows why a set has no recent point, and the next one why it has no old point either. */
-    private static Verdict.Blocked merged(Verdict.Blocked newer, Verdict.Blocked older) {
-        if (older.undecided()) {
-            return older;
-        }
-        return newer.reason().equals(older.reason()) || newer.reason().contains(EARLIER)
-                ? newer
-                : new Verdict.Blocked(newer.sets(), newer.reason() + EARLIER + older.reason(), newer.undecided());
+        return Stream.concat(points.stream(), blocked.values().stream().map(Verdict.Blocked::ofRecordings))
+                .toList();
     }
 
     /** Adds what remains possible for a set, and keeps the point of its recorded topics until the whole set has one. */

@@ -80,11 +80,11 @@ final class Preludes implements AutoCloseable {
                 Stream.concat(Stream.of("start", mirror, "--topics", partition.topic()), Stream.of(options))
                         .toArray(String[]::new));
         assertThat(started.exitCode()).as("%s", started).isZero();
-        awaitReplicated(partition);
+        awaitRecoverable(partition);
         return partition;
     }
 
-    private void awaitReplicated(TopicPartition partition) {
+    private void awaitRecoverable(TopicPartition partition) {
         topics.add(partition.topic());
         Await.until(
                 partition + " is replicated",
@@ -154,7 +154,7 @@ final class Preludes implements AutoCloseable {
     TopicPartition discoverTopic() {
         fixture.startTopics(List.of(mirror + "-found.*"));
         TopicPartition partition = create(mirror + "-found", Map.of());
-        awaitReplicated(partition);
+        awaitRecoverable(partition);
         return partition;
     }
 

@@ -36,5 +36,27 @@ public sealed interface Verdict {
      *
      * @param undecided the search could not tell, so the evidence for an earlier point must be kept
      */
-    record Blocked(List<Links.TopicSet> sets, String reason, boolean undecided) implements Verdict {}
+    record Blocked(List<Links.TopicSet> sets, String reason, boolean undecided) implements Verdict {
+        /**
+         * Joins the verdicts of one set. The newest recording shows why it has no recent point, and the next other reason why
+         * it has no old point either. An undecided search takes precedence over the newer ones.
+         *
+         * @param newestFirst one verdict per recording; not empty
+         */
+        public static Blocked ofRecordings(List<Blocked> newestFirst) {
+            int from = newestFirst.size() - 1;
+            while (from > 0 && !newestFirst.get(from).undecided()) {
+                from--;
+            }
+            Blocked first = newestFirst.get(from);
+            return newestFirst.stream()
+                    .skip(from)
+                    .map(Blocked::reason)
+                    .filter(older -> !older.equals(first.reason()))
+                    .findFirst()
+                    .map(older -> new Blocked(
+                            first.sets(), first.reason() + ". No earlier point remains: " + older, first.undecided()))
+                    .orElse(first);
+        }
+    }
 }

@@ -72,8 +72,7 @@ final class Dispatcher {
     private void run(Connection connection, long correlationId, Request request, BodyBuffer body) {
         if (closed || !connection.isOpen()) {
             // Nobody waits for it any more, and a successor of the client may be at work: not carried out.
-            body.release();
-            counters.requestsInFlight.decrementAndGet();
+            release(body);
             return;
         }
         if (request instanceof Request.Watch) {
@@ -109,8 +108,7 @@ final class Dispatcher {
 
     private void watch(Connection connection, long correlationId, BodyBuffer body) {
         WatchStream stream = connection.watchStream();
-        body.release();
-        counters.requestsInFlight.decrementAndGet();
+        release(body);
         try {
             AutoCloseable handle = operations.watch(stream);
             if (!stream.attach(handle)) {
@@ -143,8 +141,7 @@ final class Dispatcher {
         if (closed) {
             // Dropped like the queued requests: the client learns of the end from its connection, and not of an
             // overload.
-            body.release();
-            counters.requestsInFlight.decrementAndGet();
+            release(body);
             return;
         }
         limiter.error("thread", "storage bridge: no thread for a request", problem);
@@ -153,13 +150,18 @@ final class Dispatcher {
     }
 
     private void finish(Connection connection, long correlationId, BodyBuffer body, Response response) {
-        body.release();
-        counters.requestsInFlight.decrementAndGet();
+        release(body);
         try {
             connection.answer(correlationId, response);
         } catch (Throwable e) {
             limiter.error("answer", "storage bridge: a response was lost", e);
         }
+    }
+
+    /** Ends a request's time in flight. Exactly once per request. */
+    private void release(BodyBuffer body) {
+        body.release();
+        counters.requestsInFlight.decrementAndGet();
     }
 
     private void audit(Connection connection, Request request, Response response, long startedNs) {

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.consistent.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class VerdictTest {
+    private static Verdict.Blocked blocked(String reason, boolean undecided) {
+        return new Verdict.Blocked(List.of(), reason, undecided);
+    }
+
+    @Test
+    void aRefusalGivesTheNewestReasonAndTheNextOtherOne() {
+        Verdict.Blocked joined = Verdict.Blocked.ofRecordings(List.of(
+                blocked("lags", false), blocked("lags", false), blocked("purged", false), blocked("expired", false)));
+        assertThat(joined.reason()).startsWith("lags").endsWith("purged").doesNotContain("expired");
+        assertThat(joined.undecided()).isFalse();
+    }
+
+    @Test
+    void oneReasonIsGivenOnce() {
+        Verdict.Blocked lags = blocked("lags", false);
+        assertThat(Verdict.Blocked.ofRecordings(List.of(lags, lags))).isEqualTo(lags);
+    }
+
+    @Test
+    void anUndecidedSearchInAnOlderRecordingKeepsTheEvidence() {
+        Verdict.Blocked slow = blocked("slow", true);
+        assertThat(Verdict.Blocked.ofRecordings(List.of(blocked("lags", false), slow)))
+                .isEqualTo(slow);
+    }
+}
