@@ -98,6 +98,16 @@ final class ShardPassesTest {
         assertThat(passes).hasContent("# passes");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"failure", "error"})
+    void theReportRepeatsBothEndsOfALongFailureMessage(String element) throws IOException, InterruptedException {
+        String result =
+                "RESULT=<" + element + " message=\"first" + "&#10;line".repeat(2_000) + " last\" type=\"Kind\"/>";
+        Tool run = run(List.of(result, "DURING=exit 1"), "one");
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.output()).contains("A a: Kind: first", "line last").hasSizeLessThan(4_000);
+    }
+
     @Test
     void unformattedSourcesFailBeforeAnyTestRuns() throws IOException, InterruptedException {
         for (Tool run : List.of(run(List.of("FORMATTER=1"), "one"), run(List.of("FORMATTER=1")))) {
