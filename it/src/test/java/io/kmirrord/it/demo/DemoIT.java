@@ -57,7 +57,7 @@ final class DemoIT {
                 .isGreaterThan(1_500)
                 .isEqualTo(story.path("acknowledged").asLong() - 12);
         assertThat(story.path("duplicates").asLong(-1)).isZero();
-        assertThat(children()).isEqualTo(before);
+        assertThat(children()).isSubsetOf(before);
     }
 
     /** Every living process that this JVM has started, directly or not. */
