@@ -88,6 +88,10 @@ final class OrdinaryEventsIT {
     private void start(Copier... applications) {
         for (Copier one : applications) {
             mirror.startTopics(one.topics());
+        }
+        // Only recorded transactions connect the topics of an application.
+        awaitCurrentPoint(applications);
+        for (Copier one : applications) {
             one.copy(BEFORE);
         }
         awaitCurrentPoint(applications);
@@ -95,6 +99,11 @@ final class OrdinaryEventsIT {
 
     private void change(String verb, String topics) {
         Console changed = Console.at(both.destination(), verb, name, "--topics", topics);
+        assertThat(changed.exitCode()).as("%s", changed).isZero();
+    }
+
+    private void configure(String setting) {
+        Console changed = Console.at(both.destination(), "config", name, "--set", setting);
         assertThat(changed.exitCode()).as("%s", changed).isZero();
     }
 
@@ -312,12 +321,14 @@ final class OrdinaryEventsIT {
         app.copy(2);
         try (Copier other = new Copier(both.source(), name + "-other")) {
             if (underANewCoordinator) {
+                // A new coordinator replaces the rounds after the last base with one, so the point must be before a
+                // base.
+                awaitAge(1);
                 DaemonProcess daemon =
                         both.daemons().byNode().values().iterator().next();
                 daemon.kill();
-                Console changed = Console.at(both.destination(), "config", name, "--set", "groups.exclude=none");
+                configure("groups.exclude=none");
                 daemon.start();
-                assertThat(changed.exitCode()).as("%s", changed).isZero();
             }
             mirror.startTopics(other.topics());
             other.copy(2);
@@ -418,6 +429,8 @@ final class OrdinaryEventsIT {
 
     @Test
     void aBlockedApplicationIsNamedAndOneCommandFailsOverTheRest() {
+        // The topics of an application that was idle for a window are no longer a set.
+        configure("consistent.failover.window.ms=60000");
         try (Copier other = new Copier(both.source(), name + "-other");
                 KafkaConsumer<byte[], byte[]> early = destination.consumer(name, "auto.offset.reset", "earliest")) {
             start(app, other);
