@@ -27,9 +27,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** Reads the records of the Compose demo's topic from each place that can have them. */
 final class DemoRecords {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final List<TopicPartition> PARTITIONS = IntStream.range(0, 6)
-            .mapToObj(partition -> new TopicPartition("orders", partition))
-            .toList();
+    static final int PARTITIONS = 6;
 
     /** A record and its position. The demo's values are unique. */
     record Entry(int partition, long offset, String value) {}
@@ -52,14 +50,21 @@ final class DemoRecords {
     }
 
     static Set<Entry> inCluster(String bootstrapServers) {
+        return inCluster(bootstrapServers, "orders");
+    }
+
+    static Set<Entry> inCluster(String bootstrapServers, String topic) {
+        List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
+                .mapToObj(partition -> new TopicPartition(topic, partition))
+                .toList();
         Set<Entry> entries = new HashSet<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                 Map.<String, Object>of("bootstrap.servers", bootstrapServers),
                 new StringDeserializer(),
                 new StringDeserializer())) {
-            consumer.assign(PARTITIONS);
-            consumer.seekToBeginning(PARTITIONS);
-            Map<TopicPartition, Long> ends = consumer.endOffsets(PARTITIONS);
+            consumer.assign(partitions);
+            consumer.seekToBeginning(partitions);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             boolean complete = Poll.until(Duration.ofMinutes(2), () -> {
                 consumer.poll(Duration.ofMillis(200))
                         .forEach(read -> entries.add(new Entry(read.partition(), read.offset(), read.value())));

@@ -14,7 +14,16 @@ final class Eventually {
 
     /** Retries for two minutes, then fails with the last failure. */
     static void eventually(ThrowingCallable assertion) {
-        if (!Poll.until(Duration.ofMinutes(2), () -> catchThrowable(assertion) == null)) {
+        retry(Duration.ofMinutes(2), Duration.ofMillis(50), assertion);
+    }
+
+    /** For an assertion that starts processes, and would starve what it waits for. */
+    static void eventually(Duration deadline, ThrowingCallable assertion) {
+        retry(deadline, Duration.ofSeconds(2), assertion);
+    }
+
+    private static void retry(Duration deadline, Duration pause, ThrowingCallable assertion) {
+        if (!Poll.until(deadline, pause, () -> catchThrowable(assertion) == null)) {
             assertThatCode(assertion).doesNotThrowAnyException();
         }
     }

@@ -42,6 +42,12 @@ final class Images {
                 .asCompatibleSubstituteFor("apache/kafka");
     }
 
+    /** The same under a fixed name. */
+    static ImageFromDockerfile stock() {
+        return new ImageFromDockerfile("kmirrord-it-stock", true)
+                .withDockerfileFromBuilder(file -> file.from(stockKafka().asCanonicalNameString()));
+    }
+
     /** The daemon. */
     static ImageFromDockerfile kmirrord() throws IOException {
         Path bridge = Packages.tar("kmirrord-bridge");

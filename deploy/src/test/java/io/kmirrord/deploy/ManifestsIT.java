@@ -27,8 +27,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manifests, against a real kube-apiserver. No kubelet runs, so no container starts. */
 @Tag("kubernetes")
@@ -120,10 +118,9 @@ final class ManifestsIT {
                 .isEqualTo("broker: kafka kmirrord;controller: kafka;");
     }
 
-    /** The StatefulSet controller stops at the first adopted pod that lacks the new claim. */
-    @ParameterizedTest
-    @ValueSource(strings = {"OrderedReady", "Parallel"})
-    void runningBrokersGetTheComponentWhenTheirPodsAreDeletedInAscendingOrder(String policy)
+    /** The StatefulSet controller stops at the first adopted pod that lacks the new claim. SidecarIT has the default policy. */
+    @Test
+    void runningBrokersGetTheComponentWhenTheirPodsAreDeletedInAscendingOrder()
             throws IOException, InterruptedException {
         SupervisedProcess controllers = start(
                 "kube-controller-manager",
@@ -132,7 +129,7 @@ final class ManifestsIT {
                 "--leader-elect=false",
                 "--controllers=statefulset-controller,garbage-collector-controller,serviceaccount-controller");
         try (controllers) {
-            Brokers brokers = new Brokers(kubectl, policy, CLUSTERS.dir());
+            Brokers brokers = new Brokers(kubectl, "Parallel", CLUSTERS.dir());
             brokers.create();
             brokers.apply(Files.readString(Path.of(Kubectl.SIDECAR, "kafka.yaml")));
             List<String> before = brokers.awaitReady();

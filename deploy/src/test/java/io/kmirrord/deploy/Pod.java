@@ -26,7 +26,6 @@ final class Pod {
     private final Path dir;
     private final JsonNode spec;
     private final Map<String, String> secretValues = new HashMap<>();
-    private final Map<String, String> smallVolumes = new HashMap<>();
     private int version;
 
     /** Creates the volumes. ConfigMaps among the resources are filled, and everything else is empty. */
@@ -64,11 +63,6 @@ final class Pod {
                     source("/name", name).filter(one -> one.has("secret")).isPresent() ? 03777 : 02777);
         }
         return volume;
-    }
-
-    /** Makes a volume a file system of this size. Each container that starts later has its own, which ends with it. */
-    void limit(String name, long bytes) {
-        smallVolumes.put(name, "size=" + bytes);
     }
 
     private void own(Path file, int mode) throws IOException {
@@ -114,19 +108,18 @@ final class Pod {
         }
     }
 
-    /** Starts a container or an init container. */
+    /** Starts a container. */
     SupervisedProcess start(String name, ImageTree image) throws IOException {
-        JsonNode container = Stream.concat(
-                        spec.path("initContainers").valueStream(),
-                        spec.get("containers").valueStream())
+        JsonNode container = spec.get("containers")
+                .valueStream()
                 .filter(one -> one.get("name").asText().equals(name))
                 .findFirst()
                 .orElseThrow();
         List<String> mounts = new ArrayList<>();
         for (JsonNode mount : container.get("volumeMounts")) {
             String volume = mount.get("name").asText();
-            mounts.add(smallVolumes.getOrDefault(volume, volume(volume).toString()) + ":"
-                    + mount.get("mountPath").asText() + (mount.path("readOnly").asBoolean() ? ":ro" : ":rw"));
+            mounts.add(volume(volume) + ":" + mount.get("mountPath").asText()
+                    + (mount.path("readOnly").asBoolean() ? ":ro" : ":rw"));
         }
         JsonNode own = container.path("securityContext");
         JsonNode shared = spec.get("securityContext");
@@ -154,15 +147,6 @@ final class Pod {
                 Map.of(),
                 dir,
                 dir.resolve(name + ".log"))));
-    }
-
-    /** Runs a container that must succeed, and returns its log. */
-    String complete(String name, ImageTree image) throws IOException {
-        SupervisedProcess process = start(name, image);
-        assertThat(process.awaitExit(Duration.ofMinutes(2))).isTrue();
-        String log = Files.readString(process.logFile());
-        assertThat(process.exitCode()).as(log).hasValue(0);
-        return log;
     }
 
     /** Returns the JVMs of a container that run a main class. */

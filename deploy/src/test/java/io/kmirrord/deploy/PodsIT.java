@@ -9,14 +9,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaVersion;
-import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.FreePorts;
 import io.kmirrord.testkit.process.SupervisedProcess;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.SecuredListeners;
 import io.kmirrord.testkit.security.SecuredListeners.Listener;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Brokers and daemons from the rendered manifests and the Dockerfiles, each through a failover. */
+/** Strimzi's pods as processes, from the rendered manifests and the Dockerfiles, through a failover. */
 @Tag("kubernetes")
 final class PodsIT {
     @RegisterExtension
@@ -52,8 +50,6 @@ final class PodsIT {
     private static final String SOURCES = "kmirrord-sources";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required";
-
-    private static final long SMALL_VOLUME_BYTES = 128 << 20;
 
     private static CertificateAuthority authority;
     private static SecuredListeners listeners;
@@ -70,8 +66,8 @@ final class PodsIT {
     static void startSource() throws Exception {
         Kubectl.assumeInstalled();
         assumeTrue("root".equals(System.getProperty("user.name")), "only root may mount volumes and change users");
-        assertThat(Tool.run("getent", "passwd", "10001", "23456").output())
-                .as("passwd entries of the pods' users")
+        assertThat(Tool.run("getent", "passwd", "23456").output())
+                .as("passwd entry of the pods' user")
                 .isEmpty();
         kmirrord = ImageTree.kmirrord(CLUSTERS.dir().resolve("kmirrord"));
         authority = CertificateAuthority.create(CLUSTERS.dir().resolve("ca"));
@@ -82,41 +78,6 @@ final class PodsIT {
                     .all()
                     .get();
         }
-    }
-
-    @Test
-    void aStatefulSetWithTheSidecar() throws Exception {
-        List<JsonNode> rendered = Kubectl.render(Kubectl.SIDECAR);
-        ImageTree kafka = ImageTree.kafka(dir.resolve("image"), Versions.DEFAULT);
-        Pod controller = node(
-                "controller",
-                Kubectl.find(rendered, "StatefulSet", "controller").at("/spec/template/spec"),
-                rendered);
-        Pod broker =
-                node("broker", Kubectl.find(rendered, "StatefulSet", "broker").at("/spec/template/spec"), rendered);
-        broker.limit("data", SMALL_VOLUME_BYTES);
-        controller.complete("kmirrord-bridge", kmirrord);
-        broker.complete("kmirrord-bridge", kmirrord);
-        SupervisedProcess controllerContainer = controller.start("kafka", kafka);
-        SupervisedProcess brokerContainer = broker.start("kafka", kafka);
-
-        // The Secret is optional: the container outlives a daemon without settings.
-        SupervisedProcess sidecar = broker.start("kmirrord", kmirrord);
-        eventually(() -> assertThat(sidecar.logFile()).content().contains("exited with code 2; restarting"));
-        broker.secret(
-                "kmirrord",
-                Map.of(
-                        "kmirrord.properties",
-                        onLoopback(Files.readString(Path.of("kubernetes/sidecar/kmirrord.properties")))));
-
-        mirror(broker, sidecar, broker.volume("kmirrord-data"), "/var/lib/kmirrord", 10001);
-        fillTheSmallVolume(brokerContainer, sidecar);
-        failOver();
-
-        assertThat(Pod.terminate(sidecar)).isZero();
-        assertDaemonStopped(sidecar);
-        brokerContainer.kill();
-        controllerContainer.kill();
     }
 
     @Test
@@ -146,7 +107,7 @@ final class PodsIT {
         SupervisedProcess container = broker.start("kafka", image);
         createUser(Kubectl.find(rendered, "KafkaUser", "kmirrord"), broker);
 
-        mirror(broker, container, broker.volume("data"), "/var/lib/kafka/data-0", 23456);
+        mirror(broker, container);
         failOver();
         assertThat(controller.logFile()).content().doesNotContain("kmirrord starts", "kmirrord-launch");
 
@@ -229,28 +190,20 @@ final class PodsIT {
     }
 
     private String onLoopback(String settings) {
-        return settings.replace("=kafka:9092", "=" + plain)
-                .replace("=east-kafka-bootstrap:9093", "=" + secured)
+        return settings.replace("=east-kafka-bootstrap:9093", "=" + secured)
                 .replace("0.0.0.0:9464", "127.0.0.1:" + ports.get(3));
     }
 
-    private void mirror(Pod broker, SupervisedProcess container, Path data, String dataMount, int uid)
-            throws Exception {
-        List<JsonNode> rendered = Kubectl.render(Kubectl.SIDECAR);
-        Pod job = new Pod(
-                CLUSTERS,
-                dir.resolve("job"),
-                Kubectl.find(rendered, "Job", "kmirrord-apply").at("/spec/template/spec"),
-                rendered);
-        job.secret("mirrorctl", Map.of("bootstrap.servers", plain, "client.properties", ""));
+    private void mirror(Pod broker, SupervisedProcess container) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", plain))) {
             eventually(() -> assertThat(admin.describeCluster().nodes().get()).hasSize(1));
-            assertThat(job.complete("mirrorctl", kmirrord)).contains("west");
+            mirrorctl("apply", "-f", Kubectl.SIDECAR + "/mirrors.yaml");
             awaitReady();
 
             // A file of the daemon's own user, who has no passwd entry.
-            Files.setAttribute(Files.copy(authority.trustPem(), data.resolve("west.pem")), "unix:uid", uid);
-            provideProfile(broker, dataMount + "/west.pem");
+            Files.setAttribute(
+                    Files.copy(authority.trustPem(), broker.volume("data").resolve("west.pem")), "unix:uid", 23456);
+            provideProfile(broker, "/var/lib/kafka/data-0/west.pem");
             produce(source.bootstrapServers());
             eventually(() -> mirrorctl("start", "west", "--topics", "orders"));
             assertThatThrownBy(() -> produce(plain)).hasCauseInstanceOf(ApiException.class);
@@ -272,28 +225,6 @@ final class PodsIT {
                     .get()
                     .offset();
         }
-    }
-
-    /** The manifests' floor is a share of the volume: replication stops below 10% of free space, and resumes above it. */
-    private void fillTheSmallVolume(SupervisedProcess container, SupervisedProcess sidecar) throws Exception {
-        long pid = Pod.jvms(container, "kafka.Kafka").get(0).pid();
-        File volume = new File("/proc/" + pid + "/root/var/lib/kafka/data-0");
-        assertThat(volume.getTotalSpace()).isEqualTo(SMALL_VOLUME_BYTES);
-        Path filler = volume.toPath().resolve("filler");
-        Files.write(filler, new byte[Math.toIntExact(volume.getUsableSpace() - SMALL_VOLUME_BYTES / 20)]);
-        // The bridge caches the free space, so the first records may still be appended.
-        eventually(() -> {
-            produce(source.bootstrapServers());
-            assertThat(sidecar.logFile()).content().contains("DISK_LOW");
-        });
-        long last = produce(source.bootstrapServers());
-        long end = endOffset();
-        assertThat(end).isLessThan(last);
-        eventually(() -> assertThat(run("describe", "west", "--all").output())
-                .as("the offsets on the source and on the destination")
-                .containsPattern("orders-0 +MIRRORING +" + (last + 1) + " +" + end + " "));
-        Files.delete(filler);
-        awaitReplicated(last);
     }
 
     private void failOver() throws Exception {

@@ -4,14 +4,13 @@ package io.kmirrord.testkit.process;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Waiting for a condition of another process, which cannot notify us. */
 public final class Poll {
-    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration STEP = Duration.ofMillis(50);
 
     private Poll() {}
 
@@ -27,6 +26,11 @@ public final class Poll {
 
     /** Evaluates {@code condition} every 50 ms; returns whether it held before the deadline. Throws what the condition throws. */
     public static boolean until(Duration timeout, BooleanSupplier condition) {
+        return until(timeout, STEP, condition);
+    }
+
+    /** The same for an expensive condition, with this pause between evaluations. */
+    public static boolean until(Duration timeout, Duration pause, BooleanSupplier condition) {
         var deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline >= 0) {
@@ -35,7 +39,7 @@ public final class Poll {
             if (Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException("interrupted while waiting");
             }
-            LockSupport.parkNanos(STEP_NANOS);
+            LockSupport.parkNanos(pause.toNanos());
         }
         return true;
     }
