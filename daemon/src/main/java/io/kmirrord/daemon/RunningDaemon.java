@@ -8,6 +8,7 @@ import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.hold.HoldRequests;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
+import io.kmirrord.daemon.monitoring.report.EarlierReports;
 import io.kmirrord.daemon.monitoring.report.Reporter;
 import io.kmirrord.daemon.partition.EffectObserver;
 import io.kmirrord.daemon.partition.Engine;
@@ -24,7 +25,6 @@ import io.kmirrord.daemon.verify.Verifier;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
-import io.kmirrord.statetopic.ProgressReader;
 import io.kmirrord.statetopic.ProgressWriter;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
@@ -42,6 +42,7 @@ final class RunningDaemon implements AutoCloseable {
     private final StateTopic topic;
     private final StateWriter writer;
     private final ProgressWriter progress;
+    private final EarlierReports earlier;
     private final Engine engine;
     private final Coordination coordination;
     private final SourceChecks checks;
@@ -67,6 +68,7 @@ final class RunningDaemon implements AutoCloseable {
         this.topic = topic;
         writer = StateClients.transactionalWriter(config.destination().state(), topic, hello.nodeId());
         progress = StateClients.progressWriter(config.destination().state());
+        earlier = new EarlierReports(config.destination().state(), topic, hello.nodeId());
         SourceProfiles profiles =
                 new SourceProfiles(config.sources().dir(), config.sources().unlistedAllowed(), Coordination.host());
         ProfiledSources sources = new ProfiledSources(
@@ -139,11 +141,8 @@ final class RunningDaemon implements AutoCloseable {
                 metrics::verified,
                 System::currentTimeMillis));
         verifier.start();
-        ProgressReader before = StateClients.progressReader(config.destination().state());
-        new Reporter(node, engine::statuses, progress, hello.nodeId())
-                .start(
-                        before.newest(null).whenComplete((found, problem) -> before.close()),
-                        config.runtime().summaryInterval());
+        new Reporter(node, engine::statuses, progress, earlier::read, hello.nodeId())
+                .start(config.runtime().summaryInterval());
         node.repeat(() -> endIfFenced(hello.nodeId(), fatal), FENCED_POLL);
     }
 
@@ -169,6 +168,7 @@ final class RunningDaemon implements AutoCloseable {
         engine.close();
         writer.close();
         progress.close();
+        earlier.close();
         topic.close();
     }
 }

@@ -17,7 +17,8 @@ import io.kmirrord.statemachine.PartitionId;
  * @param bytesAppended by this daemon since it began to mirror the partition
  * @param note what else there is to say; empty if nothing
  * @param atMs wall clock of the daemon
- * @param confirmation of {@code sourceEnd}
+ * @param snapshot whether its daemon repeats it every few seconds; daemons of earlier releases write only changes
+ * @param confirmation of {@code sourceEnd}; stays the last component, because 0.2.0 finds the end of a record by it
  */
 public record PartitionProgress(
         PartitionId partition,
@@ -32,6 +33,8 @@ public record PartitionProgress(
         long bytesAppended,
         String note,
         long atMs,
+        boolean snapshot,
+        Activity activity,
         Confirmation confirmation) {
 
     /**
@@ -45,6 +48,39 @@ public record PartitionProgress(
     public record Confirmation(int nodeId, long atMs, boolean current) {
         /** Also stands for reports of releases that did not record confirmations. */
         public static final Confirmation NONE = new Confirmation(-1, -1, false);
+    }
+
+    /** Creates a report as 0.2.0 wrote it. */
+    public PartitionProgress(
+            PartitionId partition,
+            String topic,
+            int leaderEpoch,
+            long sourceLogStart,
+            long sourceEnd,
+            long localEnd,
+            long localHighWatermark,
+            long lagMs,
+            long sourceAwaySinceMs,
+            long bytesAppended,
+            String note,
+            long atMs,
+            Confirmation confirmation) {
+        this(
+                partition,
+                topic,
+                leaderEpoch,
+                sourceLogStart,
+                sourceEnd,
+                localEnd,
+                localHighWatermark,
+                lagMs,
+                sourceAwaySinceMs,
+                bytesAppended,
+                note,
+                atMs,
+                false,
+                Activity.UNKNOWN,
+                confirmation);
     }
 
     /** Creates a report without a confirmation. */
@@ -77,6 +113,35 @@ public record PartitionProgress(
                 Confirmation.NONE);
     }
 
+    /** Returns this as part of a snapshot. */
+    public PartitionProgress inSnapshot(Activity measured) {
+        return with(true, measured);
+    }
+
+    /** Returns this with other rates. */
+    public PartitionProgress with(Activity measured) {
+        return with(snapshot, measured);
+    }
+
+    private PartitionProgress with(boolean repeated, Activity measured) {
+        return new PartitionProgress(
+                partition,
+                topic,
+                leaderEpoch,
+                sourceLogStart,
+                sourceEnd,
+                localEnd,
+                localHighWatermark,
+                lagMs,
+                sourceAwaySinceMs,
+                bytesAppended,
+                note,
+                atMs,
+                repeated,
+                measured,
+                confirmation);
+    }
+
     /** Returns the wall clock at which {@code sourceEnd} was last known to be true. */
     public long sourceEndAtMs() {
         if (confirmation.atMs() >= 0) {
@@ -105,6 +170,8 @@ public record PartitionProgress(
                         bytesAppended,
                         note,
                         atMs,
+                        snapshot,
+                        activity,
                         new Confirmation(
                                 before.confirmation.nodeId(),
                                 before.sourceEnd < 0 ? -1 : before.sourceEndAtMs(),

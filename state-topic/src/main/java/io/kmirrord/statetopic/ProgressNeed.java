@@ -4,45 +4,68 @@ package io.kmirrord.statetopic;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.view.StateView;
-import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how far back a reader of the progress topic has to read. A busy partition has 1,800 reports an hour, of which a command
- * usually needs only the last few. Immutable.
+ * The reports that a reader needs from the progress topic. Immutable.
  *
- * @param leaderEpochs the partitions of interest, each with the lowest leader epoch of a report that counts: a former leader's
- *     daemon can still be writing
- * @param rates whether rates and record sizes are needed besides the newest offsets
+ * @param topicIds the topics of interest, by mirror
+ * @param leaderEpochs the partitions for which older reports are searched, each with the lowest leader epoch of a report that ends the
+ *     search: a former leader's daemon can still be writing
+ * @param rates whether the {@link Activity} is needed even if it has to be derived from the reports of an earlier release
+ * @param daemons the last heartbeats
  */
-public record ProgressNeed(Map<PartitionId, Integer> leaderEpochs, boolean rates) {
-    /** A daemon reports a change within seconds, and an unchanged partition every ten minutes. */
-    private static final List<Duration> FOR_OFFSETS = List.of(Duration.ofSeconds(20), Duration.ofMinutes(11));
+public record ProgressNeed(
+        Map<String, Set<UUID>> topicIds, Map<PartitionId, Integer> leaderEpochs, boolean rates, List<Daemon> daemons) {
 
-    /** The five minutes of the rates, and the report before them. */
-    private static final List<Duration> FOR_RATES = List.of(Duration.ofMinutes(16));
+    /** Listed among the requests of a heartbeat by a daemon that writes snapshots. */
+    public static final String SNAPSHOTS = "ProgressSnapshots";
 
-    public ProgressNeed {
-        leaderEpochs = Map.copyOf(leaderEpochs);
+    /**
+     * Tells where the last reports of a daemon are.
+     *
+     * @param heartbeatMs wall clock of the daemon
+     * @param changesOnly whether it is of a release that writes no snapshots
+     */
+    public record Daemon(int nodeId, long heartbeatMs, boolean changesOnly) {
+        /** Returns one for each heartbeat. Runs on the view's thread. */
+        public static List<Daemon> all(StateView view) {
+            // A daemon that rejects the state topic states its problem, and lists no requests.
+            return view.heartbeats().entrySet().stream()
+                    .map(node -> new Daemon(
+                            node.getKey(),
+                            node.getValue().atMs(),
+                            node.getValue().problem().isEmpty()
+                                    && !node.getValue().requests().contains(SNAPSHOTS)))
+                    .toList();
+        }
     }
 
-    /** Returns the need for all partitions of a mirror that have a state, or of all mirrors for null. Runs on the view's thread. */
-    public static ProgressNeed of(StateView view, @Nullable String mirror, boolean rates) {
+    public ProgressNeed {
+        topicIds = Map.copyOf(topicIds);
+        leaderEpochs = Map.copyOf(leaderEpochs);
+        daemons = List.copyOf(daemons);
+    }
+
+    /** Returns the need for the topics with matching names of a mirror, or of all mirrors for null. Runs on the view's thread. */
+    public static ProgressNeed of(StateView view, @Nullable String mirror, Predicate<String> topics, boolean rates) {
         Map<String, Set<UUID>> topicIds = new HashMap<>();
         for (String name : mirror == null ? view.mirrors() : List.of(mirror)) {
-            topicIds.put(
-                    name,
-                    view.topics(name).values().stream()
-                            .map(StateView.DesiredTopic::topicId)
-                            .filter(Objects::nonNull)
-                            .collect(Collectors.toSet()));
+            Set<UUID> ids = new HashSet<>();
+            for (StateView.DesiredTopic topic : view.topics(name).values()) {
+                if (topic.topicId() != null && topics.test(topic.topic())) {
+                    ids.add(topic.topicId());
+                }
+            }
+            topicIds.put(name, ids);
         }
         Map<PartitionId, Integer> leaderEpochs = new HashMap<>();
         for (PartitionId id : view.partitions()) {
@@ -50,7 +73,18 @@ public record ProgressNeed(Map<PartitionId, Integer> leaderEpochs, boolean rates
                 view.partition(id).ifPresent(state -> leaderEpochs.put(id, lowestEpoch(state)));
             }
         }
-        return new ProgressNeed(leaderEpochs, rates);
+        return new ProgressNeed(topicIds, leaderEpochs, rates, Daemon.all(view));
+    }
+
+    /** Returns the need for the last known offsets of partitions, from any leader. */
+    public static ProgressNeed offsetsOf(Collection<PartitionId> partitions, List<Daemon> daemons) {
+        Map<String, Set<UUID>> topicIds = new HashMap<>();
+        Map<PartitionId, Integer> leaderEpochs = new HashMap<>();
+        for (PartitionId id : partitions) {
+            topicIds.computeIfAbsent(id.mirror(), mirror -> new HashSet<>()).add(id.topicId());
+            leaderEpochs.put(id, -1);
+        }
+        return new ProgressNeed(topicIds, leaderEpochs, false, daemons);
     }
 
     /** A stop raises the epoch. Its loss needs only the source's end offset, of which any report is a lower bound. */
@@ -58,21 +92,8 @@ public record ProgressNeed(Map<PartitionId, Integer> leaderEpochs, boolean rates
         return state.position() == null ? state.id().leaderEpoch() : -1;
     }
 
-    /** Returns the periods to try before the whole hour, shortest first. */
-    public List<Duration> periods() {
-        return rates ? FOR_RATES : FOR_OFFSETS;
-    }
-
-    /** Returns whether older reports would add nothing to those of one of the {@link #periods}. */
-    public boolean isMetBy(Map<PartitionId, ProgressHistory> histories) {
-        return leaderEpochs.entrySet().stream().allMatch(wanted -> {
-            ProgressHistory history = histories.get(wanted.getKey());
-            if (history == null) {
-                return false;
-            }
-            PartitionProgress newest = history.newest();
-            boolean sized = newest.sourceEnd() <= newest.localEnd() || history.bytesPerRecord() >= 0;
-            return newest.leaderEpoch() >= wanted.getValue() && newest.sourceEnd() >= 0 && (sized || !rates);
-        });
+    /** Returns whether the partition belongs to a topic of interest. */
+    public boolean includes(PartitionId id) {
+        return topicIds.getOrDefault(id.mirror(), Set.of()).contains(id.topicId());
     }
 }

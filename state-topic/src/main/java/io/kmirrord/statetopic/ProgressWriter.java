@@ -3,19 +3,16 @@ package io.kmirrord.statetopic;
 
 import java.util.List;
 
-/** Writes to the progress topic. Thread-safe; never blocks the caller. What cannot be written is dropped and counted. */
+/** Writes to the progress topic. Thread-safe; never blocks the caller. What cannot be written is dropped: the next snapshot replaces it. */
 public interface ProgressWriter extends AutoCloseable {
 
     /**
-     * Writes figures, in records below 200 kB.
+     * Writes a snapshot, in records below 200 kB.
      *
      * @param nodeId beside which the caller runs
-     * @param changed only what changed since the last call
+     * @param snapshot all partitions of that node: readers of earlier releases assume that an omitted partition has not changed
      */
-    void write(int nodeId, List<PartitionProgress> changed);
-
-    /** Returns how many figures were dropped so far. */
-    long dropped();
+    void write(int nodeId, List<PartitionProgress> snapshot);
 
     /** Lets what is under way end for a second. Idempotent. */
     @Override

@@ -10,7 +10,7 @@ import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
-import io.kmirrord.statetopic.ProgressHistory;
+import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressNeed;
 import io.kmirrord.statetopic.ProgressReader;
 import io.kmirrord.statetopic.StateTopic;
@@ -37,6 +37,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Destination implements AutoCloseable {
     private static final Duration AT_HAND = Duration.ofSeconds(3);
+    private static final Duration AT_HAND_PER_PARTITION = Duration.ofNanos(100_000);
+
+    /** For the reader to return what it has found. */
+    private static final Duration AT_HAND_ENDING = Duration.ofSeconds(1);
 
     private final StateTopic topic;
     private final StateWriter writer;
@@ -137,25 +142,30 @@ public final class Destination implements AutoCloseable {
     }
 
     /**
-     * Returns the figures of a mirror, or of all for null. None, and a warning, where they cannot be read.
+     * Returns the figures of the topics with matching names of a mirror, or of all mirrors for null. None, and a warning, where they
+     * cannot be read.
      *
      * @param rates whether rates and record sizes are needed besides the newest offsets
      */
-    public Map<PartitionId, ProgressHistory> progress(@Nullable String mirror, boolean rates) {
-        ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, rates));
+    public Map<PartitionId, PartitionProgress> progress(
+            @Nullable String mirror, Predicate<String> wanted, boolean rates) {
+        ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, wanted, rates));
         try {
-            return CommandWaits.await(progress.read(mirror, need), limit, "reading the progress topic");
+            return CommandWaits.await(progress.read(need, config.timeout()), limit, "reading the progress topic");
         } catch (CliException e) {
             warnings.add("offsets and replication lag are unknown: " + e.getMessage());
             return Map.of();
         }
     }
 
-    /** As {@link #progress} without rates, for an emergency: nothing if it is not answered within seconds. */
-    public Map<PartitionId, ProgressHistory> progressAtHand(String mirror) {
+    /** As {@link #progress} without rates, for an emergency: what is found within seconds. */
+    public Map<PartitionId, PartitionProgress> progressAtHand(String mirror, Predicate<String> wanted) {
         try {
-            ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, false));
-            return CommandWaits.await(progress.read(mirror, need), AT_HAND, "reading the progress topic");
+            ProgressNeed need = read(view -> ProgressNeed.of(view, mirror, wanted, false));
+            Duration patience = AT_HAND.plus(
+                    AT_HAND_PER_PARTITION.multipliedBy(need.leaderEpochs().size()));
+            return CommandWaits.await(
+                    progress.read(need, patience), patience.plus(AT_HAND_ENDING), "reading the progress topic");
         } catch (CliException e) {
             return Map.of();
         }

@@ -14,7 +14,6 @@ import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.PartitionProgress;
-import io.kmirrord.statetopic.ProgressHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Observation(
         MirrorSnapshot facts,
-        Map<PartitionId, ProgressHistory> progress,
+        Map<PartitionId, PartitionProgress> progress,
         Heartbeats heartbeats,
         Map<String, DestinationTopic> topics,
         Map<String, Integer> minInSync,
@@ -50,7 +49,7 @@ public record Observation(
     private static final long REPORTS_MS = 30_000;
 
     /** Returns an observation that needed no request to a broker. Only its lag and loss are meaningful. */
-    public static Observation ofReports(MirrorSnapshot facts, Map<PartitionId, ProgressHistory> progress) {
+    public static Observation ofReports(MirrorSnapshot facts, Map<PartitionId, PartitionProgress> progress) {
         return new Observation(facts, progress, new Heartbeats(Map.of(), Map.of(), 0), Map.of(), Map.of(), Set.of());
     }
 
@@ -85,8 +84,8 @@ public record Observation(
                 .only(wanted);
     }
 
-    /** Returns the reports of a partition, null if there are none. */
-    public @Nullable ProgressHistory history(StateView.DesiredTopic desired, int partition) {
+    /** Returns the newest report of a partition, null if there is none. */
+    public @Nullable PartitionProgress report(StateView.DesiredTopic desired, int partition) {
         UUID id = desired.topicId();
         return id == null ? null : progress.get(new PartitionId(facts.mirror(), id, partition));
     }
@@ -101,8 +100,7 @@ public record Observation(
                 topic == null || partition >= topic.replicas().size()
                         ? new DestinationTopic.Replicas(-1, -1)
                         : topic.replicas().get(partition);
-        ProgressHistory history = history(desired, partition);
-        PartitionProgress report = history == null ? null : history.newest();
+        PartitionProgress report = report(desired, partition);
         boolean following = state != null && state.state() == StateName.MIRRORING;
         boolean fromLeader =
                 report != null && (report.confirmation().nodeId() == leader || (topic != null && topic.isHidden()));
@@ -111,7 +109,7 @@ public record Observation(
                 partition,
                 desired.state(),
                 state == null || state.id().generation() < desired.generation() ? null : state,
-                source(report, following && fromLeader ? reportingMs : Map.of()),
+                source(report, following && fromLeader, reportingMs),
                 new PartitionEvidence.Local(
                         report == null ? -1 : report.localEnd(),
                         Reason.ofPartition(desired, partition, state, topic, heartbeats),
@@ -123,14 +121,15 @@ public record Observation(
                 report != null && report.sourceAwaySinceMs() >= 0);
     }
 
-    private static SourceEnd source(@Nullable PartitionProgress report, Map<Integer, Long> reportingMs) {
+    /** @param replicating whether the report is from the daemon that replicates the partition now */
+    private SourceEnd source(@Nullable PartitionProgress report, boolean replicating, Map<Integer, Long> reportingMs) {
         if (report == null || report.sourceEnd() < 0) {
             return SourceEnd.UNKNOWN;
         }
-        Long untilMs = report.confirmation().current()
-                ? reportingMs.get(report.confirmation().nodeId())
-                : null;
-        return untilMs == null
+        int node = report.confirmation().nodeId();
+        long untilMs = report.snapshot() ? report.atMs() : reportingMs.getOrDefault(node, report.atMs());
+        RecordValue.Heartbeat heartbeat = replicating && report.confirmation().current() ? running(node) : null;
+        return heartbeat == null || heartbeat.atMs() - untilMs > REPORTS_MS
                 ? new SourceEnd(
                         report.sourceLogStart(),
                         report.sourceEnd(),
@@ -140,20 +139,17 @@ public record Observation(
     }
 
     /**
-     * Returns the time of the newest report of each running daemon that still writes progress of this mirror. A daemon
+     * Returns the time of the newest report of this mirror from each daemon that writes no snapshots. Such a daemon
      * writes every change, so its older reports hold until then.
      */
     private Map<Integer, Long> reportingNodes() {
         Map<Integer, Long> newestMs = new HashMap<>();
-        progress.forEach((id, history) -> {
-            PartitionProgress report = history.newest();
-            if (id.mirror().equals(facts.mirror()) && report.confirmation().current()) {
+        progress.forEach((id, report) -> {
+            if (id.mirror().equals(facts.mirror())
+                    && !report.snapshot()
+                    && report.confirmation().current()) {
                 newestMs.merge(report.confirmation().nodeId(), report.atMs(), Math::max);
             }
-        });
-        newestMs.entrySet().removeIf(node -> {
-            RecordValue.Heartbeat heartbeat = running(node.getKey());
-            return heartbeat == null || heartbeat.atMs() - node.getValue() > REPORTS_MS;
         });
         return newestMs;
     }

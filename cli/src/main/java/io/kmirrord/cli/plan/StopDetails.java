@@ -14,7 +14,7 @@ import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.ProgressHistory;
+import io.kmirrord.statetopic.PartitionProgress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,7 +50,7 @@ public record StopDetails(
     private static final String TOPIC = "stopped.";
 
     /** Reads it off the states of the topics that were to be stopped. */
-    public static StopDetails of(MirrorSnapshot facts, List<Goal> goals, Map<PartitionId, ProgressHistory> progress) {
+    public static StopDetails of(MirrorSnapshot facts, List<Goal> goals, Map<PartitionId, PartitionProgress> progress) {
         var positions = new TreeMap<String, String>();
         var aborted = 0L;
         long rewound = 0;
@@ -93,7 +93,8 @@ public record StopDetails(
     }
 
     /** Returns what a stop of topics leaves behind, or has left behind. It is never exact: the source is not queried. */
-    public static Quantity loss(MirrorSnapshot facts, Set<String> topics, Map<PartitionId, ProgressHistory> progress) {
+    public static Quantity loss(
+            MirrorSnapshot facts, Set<String> topics, Map<PartitionId, PartitionProgress> progress) {
         List<Quantity> parts = Observation.ofReports(facts, progress).evidence(topics::contains).partitions().stream()
                 .map(Loss::of)
                 .toList();

@@ -14,7 +14,7 @@ import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.ProgressHistory;
+import io.kmirrord.statetopic.PartitionProgress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,20 +77,21 @@ record PartitionReport(
             Observation seen, StateView.DesiredTopic desired, PartitionEvidence evidence, int maxAttempts) {
         int partition = evidence.partition();
         Recorded state = seen.facts().statesOf(desired.topicId()).get(partition);
-        ProgressHistory history = seen.history(desired, partition);
-        var progress = history == null ? null : history.newest();
+        PartitionProgress progress = seen.report(desired, partition);
         var position = state == null ? null : state.position();
         var gaps = state == null ? Gaps.NONE : state.memory().gaps();
         Figure figure = Figure.of(Loss.lag(evidence));
         Long lag = figure.offsets();
-        Rates rates = Rates.of(history, evidence.source());
+        Rates rates = Rates.of(progress, evidence.source());
         return new PartitionReport(
                 partition,
                 (state == null ? StateName.UNKNOWN : state.state()).name(),
                 known(evidence.source().offset()),
                 known(evidence.local().end()),
                 lag,
-                lag == null ? null : bytes(lag, history == null ? ProgressHistory.UNKNOWN : history.bytesPerRecord()),
+                lag == null
+                        ? null
+                        : bytes(lag, progress == null ? -1 : progress.activity().recordBytes()),
                 known(evidence.lagMs()),
                 rounded(rates.written()),
                 rounded(rates.copied()),

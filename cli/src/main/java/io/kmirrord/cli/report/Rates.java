@@ -2,7 +2,8 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.statemachine.assessment.SourceEnd;
-import io.kmirrord.statetopic.ProgressHistory;
+import io.kmirrord.statetopic.Activity;
+import io.kmirrord.statetopic.PartitionProgress;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -15,23 +16,21 @@ import org.jspecify.annotations.Nullable;
  * @param grew whether any write to the source was seen, however low the rate
  */
 record Rates(double written, double copied, boolean grew) {
+    private static final double UNKNOWN = -1;
 
-    static Rates of(@Nullable ProgressHistory history, SourceEnd source) {
-        if (history == null) {
-            return new Rates(ProgressHistory.UNKNOWN, ProgressHistory.UNKNOWN, false);
+    static Rates of(@Nullable PartitionProgress report, SourceEnd source) {
+        if (report == null) {
+            return new Rates(UNKNOWN, UNKNOWN, false);
         }
-        long reportedEnd = history.newest().sourceEnd();
-        boolean grew = history.recentlyWritten() || (reportedEnd >= 0 && source.offset() > reportedEnd);
-        double written = history.writtenPerSecond();
+        Activity activity = report.activity();
+        boolean ahead = source.offset() > report.sourceEnd();
+        double written = activity.written();
         if (!source.isCurrent()
-                || (source.offset() > reportedEnd
-                        && (written <= 0 || !history.newest().confirmation().current()))) {
+                || (ahead && (written <= 0 || !report.confirmation().current()))) {
             // The reported end offset stands still because the daemon does not fetch, not because producers are idle.
-            written = ProgressHistory.UNKNOWN;
-        } else if (written < 0 && !grew) {
-            written = 0;
+            written = UNKNOWN;
         }
-        return new Rates(written, history.copiedPerSecond(), grew);
+        return new Rates(written, activity.copied(), activity.grew() || (report.sourceEnd() >= 0 && ahead));
     }
 
     static Rates sum(List<Rates> all) {
@@ -42,8 +41,6 @@ record Rates(double written, double copied, boolean grew) {
     /** Adds the known rates. The sum is 0 only if every rate is known. */
     private static double sum(List<Rates> all, ToDoubleFunction<Rates> rate) {
         double sum = all.stream().mapToDouble(rate).filter(one -> one > 0).sum();
-        return sum == 0 && (all.isEmpty() || all.stream().mapToDouble(rate).anyMatch(one -> one < 0))
-                ? ProgressHistory.UNKNOWN
-                : sum;
+        return sum == 0 && (all.isEmpty() || all.stream().mapToDouble(rate).anyMatch(one -> one < 0)) ? UNKNOWN : sum;
     }
 }

@@ -7,6 +7,7 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.CutDetails;
+import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StopDetails;
@@ -26,9 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Carries out a plan: writes it, waits for the partitions, and records the result. For one thread.
@@ -141,7 +144,8 @@ record Change(
         var shown = new TreeMap<>(details);
         var recorded = new TreeMap<String, String>();
         if (plan.goals().stream().anyMatch(goal -> goal.desired() == Desired.STOPPED)) {
-            var progress = destination.progressAtHand(mirror);
+            Set<String> topics = plan.goals().stream().map(Goal::topic).collect(Collectors.toSet());
+            var progress = destination.progressAtHand(mirror, topics::contains);
             var stopped =
                     destination.read(view -> StopDetails.of(MirrorSnapshot.of(view, mirror), plan.goals(), progress));
             recorded.putAll(stopped.details());

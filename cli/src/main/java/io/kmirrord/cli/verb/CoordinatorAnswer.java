@@ -10,6 +10,7 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.PartitionProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -45,8 +46,8 @@ record CoordinatorAnswer(
         var problem = node == DestinationTopic.NO_LEADER
                 ? "the mirror's partition of the state topic has no leader"
                 : verb.heartbeats(destination).problem(node);
-        var awaySinceMs = destination.progressAtHand(mirror).values().stream()
-                .mapToLong(history -> history.newest().sourceAwaySinceMs())
+        var awaySinceMs = destination.progressAtHand(mirror, topic -> true).values().stream()
+                .mapToLong(PartitionProgress::sourceAwaySinceMs)
                 .filter(sinceMs -> sinceMs >= 0)
                 .min();
         if (problem.isEmpty() && awaySinceMs.isPresent()) {

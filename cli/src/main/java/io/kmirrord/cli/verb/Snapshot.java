@@ -25,7 +25,7 @@ final class Snapshot {
         return reports(observe(destination, mirror, patterns, heartbeats), patterns);
     }
 
-    /** Returns all mirrors without their rates and record sizes, which need many more progress reports. */
+    /** Returns all mirrors without their rates and record sizes, which need many more reports of older daemons. */
     static List<MirrorReport> withoutRates(Destination destination, Heartbeats heartbeats) {
         TopicPatterns all = Patterns.parse(List.of());
         return reports(observe(destination, Optional.empty(), all, heartbeats, false), all);
@@ -65,7 +65,7 @@ final class Snapshot {
                 .map(Map.Entry::getKey)
                 .toList());
         Set<Integer> brokers = names.isEmpty() ? Set.of() : destination.brokers();
-        var progress = destination.progress(mirror.orElse(null), rates);
+        var progress = destination.progress(mirror.orElse(null), wanted(patterns), rates);
         return facts.stream()
                 .map(each -> new Observation(each, progress, heartbeats, topics, minInSync, brokers))
                 .toList();

@@ -71,6 +71,6 @@ class StopCommand extends DesiredStateCommand {
     /** Uses only the daemons' last reports: a failover waits neither for the source nor for a coordinator. */
     static Figure loss(Destination destination, String mirror, Set<String> topics) {
         MirrorSnapshot facts = destination.read(view -> MirrorSnapshot.of(view, mirror));
-        return Figure.of(StopDetails.loss(facts, topics, destination.progressAtHand(mirror)));
+        return Figure.of(StopDetails.loss(facts, topics, destination.progressAtHand(mirror, topics::contains)));
     }
 }

@@ -13,8 +13,6 @@ import io.kmirrord.cli.plan.Operator;
 import io.kmirrord.cli.verb.Context;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statetopic.PartitionProgress;
-import io.kmirrord.statetopic.ProgressHistory;
-import io.kmirrord.statetopic.ProgressReader;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -174,7 +171,7 @@ public final class FakeCluster {
         public Destination openReadable(StateTopicConfig config, Clock clock) {
             reach();
             opened = config;
-            return new Destination(state, state, new Progress(), new Topics(), config, clock);
+            return new Destination(state, state, new FakeProgress(progress, earlier), new Topics(), config, clock);
         }
 
         @Override
@@ -265,21 +262,6 @@ public final class FakeCluster {
         @Override
         public Optional<Set<TopicPartition>> committedPartitions(String group) {
             return deniedGroups.contains(group) ? Optional.empty() : Optional.of(groups.getOrDefault(group, Set.of()));
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    private final class Progress implements ProgressReader {
-        @Override
-        public CompletableFuture<Map<PartitionId, ProgressHistory>> lastHour(@Nullable String mirror) {
-            var histories = new HashMap<PartitionId, ProgressHistory>();
-            progress.forEach((partition, newest) -> {
-                var first = earlier.getOrDefault(partition, newest);
-                histories.put(partition, ProgressHistory.of(first, true).with(newest, true));
-            });
-            return CompletableFuture.completedFuture(histories);
         }
 
         @Override

@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.Activity;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.PartitionProgress.Confirmation;
 import java.io.IOException;
@@ -120,6 +121,24 @@ final class EvidenceTest {
         assertThat(json("list").at("/mirrors/0/health").asText()).isEqualTo("HEALTHY");
         assertThat(out("list").strip()).endsWith("MIRRORING 3");
         assertThat(out("lag west")).contains("caught up").doesNotContain("may be higher");
+    }
+
+    @Test
+    void aSnapshotIsEvidenceOnlyForItsOwnTime() throws IOException {
+        PartitionId users = new PartitionId("west", Samples.id("users"), 0);
+        usersReport(100, 100, NOW_MS - 300_000, new Confirmation(1, NOW_MS - 300_000, true));
+        assertThat(json("list").at("/mirrors/0/health").asText())
+                .as("an earlier release would have reported a change")
+                .isEqualTo("HEALTHY");
+        cluster.progress.computeIfPresent(users, (id, report) -> report.inSnapshot(Activity.UNKNOWN));
+        assertThat(json("list").at("/mirrors/0/health").asText()).isNotEqualTo("HEALTHY");
+
+        usersReport(100, 100, NOW_MS - 9_000, new Confirmation(1, NOW_MS - 9_000, true));
+        cluster.progress.computeIfPresent(users, (id, report) -> report.inSnapshot(Activity.UNKNOWN));
+        assertThat(json("list").at("/mirrors/0/health").asText()).isEqualTo("HEALTHY");
+        assertThat(json("lag west --topics users").at("/total/writtenPerSecond").isNumber())
+                .as("a rate that was not measured is not 0")
+                .isFalse();
     }
 
     @Test

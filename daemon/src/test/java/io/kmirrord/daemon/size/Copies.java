@@ -77,8 +77,13 @@ final class Copies {
                         new NoMetrics(),
                         EffectObserver.NONE),
                 List.of(new EventQueue("kmirrord-shard-0"), new EventQueue("kmirrord-shard-1")));
-        new Reporter(node, engine::statuses, new NoProgress(), 1)
-                .start(CompletableFuture.completedFuture(Map.of()), Duration.ofSeconds(10));
+        new Reporter(
+                        node,
+                        engine::statuses,
+                        new NoProgress(),
+                        partitions -> CompletableFuture.completedFuture(Map.of()),
+                        1)
+                .start(Duration.ofSeconds(10));
     }
 
     public static void main(String[] arguments) {

@@ -8,12 +8,7 @@ import java.util.List;
 /** Drops figures of progress. */
 final class NoProgress implements ProgressWriter {
     @Override
-    public void write(int nodeId, List<PartitionProgress> changed) {}
-
-    @Override
-    public long dropped() {
-        return 0;
-    }
+    public void write(int nodeId, List<PartitionProgress> snapshot) {}
 
     @Override
     public void close() {}

@@ -102,7 +102,8 @@ record StateAging(KafkaCluster cluster) {
                                             report.partition(),
                                             firstMs + round * SYNC.toMillis(),
                                             report.key(),
-                                            report.value()))));
+                                            report.value(),
+                                            report.headers()))));
         }
         configure(PROGRESS, original);
     }

@@ -1,19 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.codec;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statetopic.PartitionProgress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Progress records as JSON. Thread-safe. Unknown fields are ignored.
@@ -28,12 +27,7 @@ public final class ProgressCodec {
 
     private static final String TYPE = "Progress";
 
-    private final ObjectMapper mapper = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-            .build();
+    private final ObjectMapper mapper = new ObjectMapper();
 
     /**
      * Returns records, each of them below a size unless a single partition is above it.
@@ -83,44 +77,35 @@ public final class ProgressCodec {
      * @throws IOException if it is not one that this release can read
      */
     public List<PartitionProgress> decode(byte[] record) throws IOException {
-        JsonNode node = mapper.readTree(record);
-        if (!(node instanceof ObjectNode)
-                || !TYPE.equals(node.path("type").textValue())
-                || node.path("v").intValue() < 1
-                || node.path("v").intValue() > VERSION) {
-            throw new IOException("accepted: a JSON object of type " + TYPE + ", v 1 to " + VERSION);
-        }
-        List<PartitionProgress> partitions = new ArrayList<>();
-        for (JsonNode partition : node.path("partitions")) {
-            partitions.add(report(partition));
-        }
-        return partitions;
+        return decode(record, partition -> true);
     }
 
     /**
-     * Reads one report of {@link RawReport#split}.
+     * Reads the reports of some partitions, and does not check the others.
      *
-     * @throws IOException if it is not one that this release can read
+     * @throws IOException if the record is not one that this release can read
      */
-    public PartitionProgress decode(RawReport report) throws IOException {
-        return report(
-                mapper.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(report.json()));
-    }
-
-    private PartitionProgress report(JsonNode report) throws IOException {
-        if (!(report instanceof ObjectNode fields)) {
-            throw new IOException("accepted: reports that are JSON objects");
+    public List<PartitionProgress> decode(byte[] record, Predicate<PartitionId> wanted) throws IOException {
+        String type = "";
+        int version = 0;
+        List<PartitionProgress> partitions = List.of();
+        try (JsonParser json = mapper.createParser(record)) {
+            boolean object = json.nextToken() == JsonToken.START_OBJECT;
+            while (object && json.nextToken() == JsonToken.FIELD_NAME) {
+                String field = json.currentName();
+                json.nextToken();
+                switch (field) {
+                    case "type" -> type = json.getValueAsString("");
+                    case "v" -> version = json.getIntValue();
+                    case "partitions" -> partitions = new ReportParser(json).reports(wanted);
+                    default -> {}
+                }
+                json.skipChildren();
+            }
         }
-        // Not written by earlier releases.
-        fields.putIfAbsent("leaderEpoch", IntNode.valueOf(-1));
-        fields.putIfAbsent("sourceAwaySinceMs", IntNode.valueOf(-1));
-        if (!fields.hasNonNull("confirmation")) {
-            fields.set("confirmation", mapper.valueToTree(PartitionProgress.Confirmation.NONE));
+        if (!type.equals(TYPE) || version < 1 || version > VERSION) {
+            throw new IOException("accepted: a JSON object of type " + TYPE + ", v 1 to " + VERSION);
         }
-        try {
-            return mapper.treeToValue(fields, PartitionProgress.class);
-        } catch (IllegalArgumentException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        return partitions;
     }
 }

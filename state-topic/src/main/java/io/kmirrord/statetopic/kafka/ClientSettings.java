@@ -137,6 +137,8 @@ public final class ClientSettings {
         Map<String, Object> settings = briefConsumer(config);
         settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, "kmirrord-progress-reader");
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted");
+        // A record has up to 200 kB.
+        settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 100);
         // Retention may overtake the reader: what is gone is too old to matter.
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, Math.min(REQUEST_TIMEOUT_MS, timeoutMs(config)));

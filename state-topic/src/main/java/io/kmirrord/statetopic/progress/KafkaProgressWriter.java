@@ -8,14 +8,12 @@ import io.kmirrord.statetopic.codec.ProgressCodec;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.Threads;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -28,8 +26,7 @@ import org.slf4j.LoggerFactory;
 /** Writes progress records from a short queue on its own thread, because Kafka's producer may block its caller. */
 public final class KafkaProgressWriter implements ProgressWriter {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaProgressWriter.class);
-    private static final int MAX_RECORD_BYTES = 190_000;
-    private static final int MAX_CALLS_WAITING = 100;
+    private static final int MAX_CALLS_WAITING = 2;
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private record Figures(int nodeId, List<PartitionProgress> partitions) {}
@@ -39,7 +36,6 @@ public final class KafkaProgressWriter implements ProgressWriter {
 
     private final ProgressCodec codec = new ProgressCodec();
     private final BlockingQueue<Figures> queue = new LinkedBlockingQueue<>(MAX_CALLS_WAITING);
-    private final AtomicLong dropped = new AtomicLong();
     private final AtomicBoolean failing = new AtomicBoolean();
     private final StateTopicConfig config;
     private final Thread runner;
@@ -51,15 +47,17 @@ public final class KafkaProgressWriter implements ProgressWriter {
     }
 
     @Override
-    public void write(int nodeId, List<PartitionProgress> changed) {
-        if (!changed.isEmpty() && (closed || !queue.offer(new Figures(nodeId, List.copyOf(changed))))) {
-            dropped.addAndGet(changed.size());
+    public void write(int nodeId, List<PartitionProgress> snapshot) {
+        if (!snapshot.isEmpty()) {
+            enqueue(new Figures(nodeId, List.copyOf(snapshot)));
         }
     }
 
-    @Override
-    public long dropped() {
-        return dropped.get();
+    /** Drops the oldest waiting snapshot if the queue is full. */
+    private synchronized void enqueue(Figures figures) {
+        while (!closed && !queue.offer(figures)) {
+            queue.poll();
+        }
     }
 
     private void run() {
@@ -82,24 +80,21 @@ public final class KafkaProgressWriter implements ProgressWriter {
     }
 
     private void send(Producer<byte[], byte[]> producer, Figures figures) {
-        byte[] key = Integer.toString(figures.nodeId()).getBytes(StandardCharsets.UTF_8);
-        for (byte[] value : codec.encode(figures.nodeId(), figures.partitions(), MAX_RECORD_BYTES)) {
+        for (ProducerRecord<byte[], byte[]> record :
+                SnapshotRecords.of(codec, config.progressTopic(), figures.nodeId(), figures.partitions())) {
             try {
-                Future<RecordMetadata> unused = producer.send(
-                        new ProducerRecord<>(config.progressTopic(), key, value),
-                        (metadata, error) -> sent(figures, error));
+                Future<RecordMetadata> unused = producer.send(record, (metadata, error) -> sent(error));
             } catch (KafkaException e) {
-                sent(figures, e);
+                sent(e);
             }
         }
     }
 
-    private void sent(Figures figures, @Nullable Exception error) {
+    private void sent(@Nullable Exception error) {
         if (error == null) {
             failing.set(false);
             return;
         }
-        dropped.addAndGet(figures.partitions().size());
         if (!failing.getAndSet(true)) {
             String topic = config.progressTopic();
             LOG.warn(
@@ -111,8 +106,11 @@ public final class KafkaProgressWriter implements ProgressWriter {
 
     @Override
     public void close() {
-        closed = true;
-        if (!queue.offer(END) || !Threads.join(runner, GRACE)) {
+        synchronized (this) {
+            enqueue(END);
+            closed = true;
+        }
+        if (!Threads.join(runner, GRACE)) {
             runner.interrupt();
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statetopic.Activity;
 import io.kmirrord.statetopic.PartitionProgress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +33,8 @@ final class ProgressCodecTest {
                 4_096,
                 "ö",
                 5,
+                true,
+                new Activity(200, 0.5, -1, true),
                 new PartitionProgress.Confirmation(3, 4, true));
     }
 
@@ -46,21 +49,15 @@ final class ProgressCodecTest {
                         "{\"type\":\"Progress\",\"v\":1,\"nodeId\":3,\"partitions\":[{\"partition\":{\"mirror\":\"west\","
                                 + "\"topicId\":\"01234567-89ab-cdef-0123-456789abcdef\",\"partition\":0},\"topic\":\"orders\",\"leaderEpoch\":3,"
                                 + "\"sourceLogStart\":1,\"sourceEnd\":90,\"localEnd\":80,\"localHighWatermark\":70,\"lagMs\":1500,\"sourceAwaySinceMs\":77,"
-                                + "\"bytesAppended\":4096,\"note\":\"ö\",\"atMs\":5,\"confirmation\":{\"nodeId\":3,\"atMs\":4,\"current\":true}}]}");
+                                + "\"bytesAppended\":4096,\"note\":\"ö\",\"atMs\":5,\"snapshot\":true,"
+                                + "\"activity\":{\"written\":200.0,\"copied\":0.5,\"recordBytes\":-1.0,\"grew\":true},\"confirmation\":{\"nodeId\":3,\"atMs\":4,\"current\":true}}]}");
     }
 
     @Test
-    void whatThisReleaseWritesIsSplitWithoutDecoding() throws IOException {
-        List<RawReport> reports = RawReport.split(codec.encode(3, List.of(progress(0), progress(1)), 2_000)
-                        .get(0))
-                .orElseThrow();
-
-        assertThat(reports).map(RawReport::partition).hasSize(2).doesNotHaveDuplicates();
-        RawReport last = reports.get(1);
-        assertThat(List.of(last.leaderEpoch(), last.sourceEnd(), last.bytesAppended()))
-                .containsExactly(3L, 90L, 4_096L);
-        assertThat(last.continues(last)).isTrue();
-        assertThat(codec.decode(last)).isEqualTo(progress(1));
+    void unwantedPartitionsAreSkipped() throws IOException {
+        byte[] record = codec.encode(3, List.of(progress(0), progress(1), progress(2)), 3_000)
+                .get(0);
+        assertThat(codec.decode(record, id -> id.partition() == 1)).containsExactly(progress(1));
     }
 
     @Test
@@ -98,6 +95,12 @@ final class ProgressCodecTest {
                 record.replace("\"v\":1", "\"v\":2"),
                 record.replace("Progress", "Other"),
                 record.replace("\"lagMs\":1500,", ""),
+                record.replace("\"lagMs\":1500", "\"lagMs\":null"),
+                record.replace("\"sourceEnd\":90", "\"sourceEnd\":99999999999999999999"),
+                record.replace("\"orders\"", "null"),
+                record.replace("01234567-", ""),
+                record.replace("[{", "[7,{"),
+                record.substring(0, record.length() - 2),
                 record.replace("\"mirror\":\"west\"", "\"mirror\":\"\""))) {
             assertThatThrownBy(() -> codec.decode(bytes(bad))).as(bad).isInstanceOf(IOException.class);
         }

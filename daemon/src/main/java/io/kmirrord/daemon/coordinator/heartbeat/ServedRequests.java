@@ -5,6 +5,7 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.sync.TieredSupport;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statetopic.ProgressNeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,7 @@ final class ServedRequests {
 
     List<String> types() {
         List<String> types = new ArrayList<>(supported ? ALL : WITHOUT_CONSISTENT);
+        types.add(ProgressNeed.SNAPSHOTS);
         if (!oldBridge) {
             types.add(TieredSupport.CAPABILITY);
         }

@@ -32,8 +32,6 @@ final class ReporterTest {
     private final EventQueue queue = new EventQueue("kmirrord-report");
     private final BlockingQueue<PartitionProgress> written = new LinkedBlockingQueue<>();
 
-    private final AtomicLong dropped = new AtomicLong();
-
     @AfterEach
     void close() {
         queue.close();
@@ -42,13 +40,8 @@ final class ReporterTest {
     /** Keeps what is written. */
     private final class Writer implements ProgressWriter {
         @Override
-        public void write(int nodeId, List<PartitionProgress> changed) {
-            written.addAll(changed);
-        }
-
-        @Override
-        public long dropped() {
-            return dropped.get();
+        public void write(int nodeId, List<PartitionProgress> snapshot) {
+            written.addAll(snapshot);
         }
 
         @Override
@@ -70,10 +63,16 @@ final class ReporterTest {
                 1,
                 -1,
                 -1);
-        new Reporter(queue, () -> CompletableFuture.completedFuture(List.of(restarted)), new Writer(), 1)
-                .start(CompletableFuture.completedFuture(Map.of(ORDERS, before)), Duration.ofHours(1));
-        PartitionProgress report = written.poll(30, TimeUnit.SECONDS);
-        assertThat(report).isNotNull();
+        new Reporter(
+                        queue,
+                        () -> CompletableFuture.completedFuture(List.of(restarted)),
+                        new Writer(),
+                        wanted -> CompletableFuture.completedFuture(Map.of(ORDERS, before)),
+                        1)
+                .start(Duration.ofHours(1));
+        assertThat(next().sourceEnd()).as("before the search").isEqualTo(-1);
+        PartitionProgress report = next();
+        assertThat(report.snapshot()).isTrue();
         assertThat(report.sourceEnd()).isEqualTo(100);
         assertThat(report.localHighWatermark()).isEqualTo(90);
         assertThat(report.lagMs()).isGreaterThanOrEqualTo(65_000);
@@ -96,8 +95,13 @@ final class ReporterTest {
     }
 
     private void report(Supplier<ActorStatus> status) {
-        new Reporter(queue, () -> CompletableFuture.completedFuture(List.of(status.get())), new Writer(), 1)
-                .start(CompletableFuture.completedFuture(Map.of()), Duration.ofHours(1));
+        new Reporter(
+                        queue,
+                        () -> CompletableFuture.completedFuture(List.of(status.get())),
+                        new Writer(),
+                        wanted -> CompletableFuture.completedFuture(Map.of()),
+                        1)
+                .start(Duration.ofHours(1));
     }
 
     private PartitionProgress next() throws InterruptedException {
@@ -109,17 +113,10 @@ final class ReporterTest {
         AtomicLong ageMs = new AtomicLong();
         report(() -> caughtUp(System.currentTimeMillis() - ageMs.get()));
         assertThat(next().confirmation().current()).isTrue();
+        assertThat(next().activity().written()).isZero();
         ageMs.set(60_000);
         PartitionProgress stale = next();
         assertThat(stale.confirmation().current()).isFalse();
         assertThat(stale.atMs() - stale.sourceEndAtMs()).isGreaterThanOrEqualTo(60_000);
-    }
-
-    @Test
-    void aDroppedReportIsWrittenAgain() throws Exception {
-        report(() -> caughtUp(1));
-        PartitionProgress first = next();
-        dropped.incrementAndGet();
-        assertThat(next().confirmation()).isEqualTo(first.confirmation());
     }
 }
