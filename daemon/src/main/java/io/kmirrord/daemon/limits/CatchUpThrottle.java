@@ -6,8 +6,8 @@ package io.kmirrord.daemon.limits;
  * second it compares the times of the latest produce requests with the usual ones, which are those while little is copied. It takes the root
  * of their mean square, since copies delay few requests, and these much. The limit grows while they are the same, and falls the more, the longer requests take; so it settles where copies cost little, whatever chance does to the
  * times. It never falls below a tenth of the highest speed seen. If requests take long at that speed too, copies are not the reason: that becomes
- * the usual time, and the limit grows again. And where copies fall further behind, the lowest speed grows until they do not: a mirror that never
- * catches up is worth nothing in a disaster. No clock, no I/O; not thread-safe.
+ * the usual time, and the limit grows again. The limit applies only to what partitions fetch beyond their {@link Allowance}.
+ * No clock, no I/O; not thread-safe.
  */
 final class CatchUpThrottle {
     /** Fewer are not taken for clients: daemons write states and heartbeats. */
@@ -34,21 +34,11 @@ final class CatchUpThrottle {
 
     private static final int MEASURED_FOR = 3;
 
-    /** So often it is checked whether copies catch up. */
-    private static final double CHECKED_SECONDS = 10;
-
-    private static final double MOST_URGENT = 16;
-
     private double usualMs = -1;
     private double latestMs = -1;
     private double fastest;
     private double limit;
     private int calls;
-    /** Factor of the lowest speed. */
-    private double urgency = 1;
-
-    private long behindBefore = Long.MAX_VALUE;
-    private double checkedSeconds;
 
     /**
      * Takes up what happened since the last call; to be called every second.
@@ -56,15 +46,13 @@ final class CatchUpThrottle {
      * @param seconds since then, above 0
      * @param requests to produce that the broker has answered
      * @param squaredMs how long it took for each, squared and added up
-     * @param bytes that copies which are far behind have fetched
-     * @param behind bytes that these copies still have to get
+     * @param bytes that copies which are far behind have fetched beyond their allowances
      * @return what these copies may fetch in a second from now on; 0: no limit
      */
-    long next(double seconds, long requests, long squaredMs, long bytes, long behind) {
+    long next(double seconds, long requests, long squaredMs, long bytes) {
         double speed = bytes / seconds;
         fastest = Math.max(fastest, speed);
-        checkCatchesUp(seconds, behind);
-        double least = Math.max(LEAST_BYTES, fastest * LEAST_PART) * urgency;
+        double least = Math.max(LEAST_BYTES, fastest * LEAST_PART);
         if (requests < FEWEST_PER_SECOND * seconds) {
             limit = 0;
             return 0;
@@ -92,17 +80,6 @@ final class CatchUpThrottle {
         limit = Math.max(limit, least);
         calls++;
         return (long) (measures() ? least : limit);
-    }
-
-    private void checkCatchesUp(double seconds, long behind) {
-        checkedSeconds += seconds;
-        if (checkedSeconds >= CHECKED_SECONDS) {
-            checkedSeconds = 0;
-            urgency = behind > 0 && behind >= behindBefore
-                    ? Math.min(MOST_URGENT, urgency * 2)
-                    : Math.max(1, urgency * 0.9);
-            behindBefore = behind == 0 ? Long.MAX_VALUE : behind;
-        }
     }
 
     private boolean measures() {

@@ -2,23 +2,29 @@
 package io.kmirrord.daemon.limits;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Holds fetches back where limits of bytes per second ask for it: that of a mirror, that of the daemon, and one for copies that are far
  * behind, which gives way to clients of the local broker. Partitions take turns in the order in which they asked, whatever their mirror
  * and source. Those that are nearly up to date go first, and up to a second's bytes in advance, so that they do not wait behind large
- * copies. Thread-safe; no method blocks.
+ * copies. What a partition's {@link Allowance} pays for is exempt from the limit for clients, but not from the other two.
+ * Thread-safe; no method blocks.
  */
 public final class FetchPace {
     private static final Duration TICK = Duration.ofMillis(5);
     private static final long ADVANCE_NANOS = 1_000_000_000;
+    /** Thousands of fetches can wait, so their allowances are not checked at every tick. */
+    private static final long REVIEW_NANOS = 50_000_000;
 
     private final LongSupplier nanos;
     private final BiConsumer<Runnable, Duration> timer;
@@ -28,6 +34,7 @@ public final class FetchPace {
     private long requested;
     private long catchUpBytes;
     private boolean ticking;
+    private long reviewedNanos;
 
     /** Reasons for which a fetch waits. */
     public enum Reason {
@@ -39,7 +46,7 @@ public final class FetchPace {
     /**
      * State of the limits at one moment. Immutable.
      *
-     * @param catchUpBytesPerSecond what copies that are far behind may fetch beside clients of the local broker; 0: no limit
+     * @param catchUpBytesPerSecond what copies that are far behind may fetch beyond their allowances; 0: no limit
      * @param waiting partitions whose next fetch waits, by mirror and reason; those that are 0 are absent
      */
     public record Status(long catchUpBytesPerSecond, Map<String, Map<Reason, Integer>> waiting) {
@@ -62,6 +69,7 @@ public final class FetchPace {
         this.timer = timer;
         all = new Limit(nanos.getAsLong());
         clients = new Limit(nanos.getAsLong());
+        reviewedNanos = nanos.getAsLong();
     }
 
     /** Sets what the daemon fetches in a second at most, over all mirrors; 0: no limit. */
@@ -79,24 +87,16 @@ public final class FetchPace {
         return mirrors.computeIfAbsent(mirror, name -> new Mirror(nanos.getAsLong()));
     }
 
-    /** Returns the bytes that copies which were far behind have fetched so far. */
+    /** Returns the bytes that copies which were far behind have fetched so far, beyond their allowances. */
     public synchronized long catchUpBytes() {
         return catchUpBytes;
-    }
-
-    /** Returns the bytes that copies which are far behind still have to get. */
-    public synchronized long behind() {
-        return mirrors.values().stream()
-                .flatMap(mirror -> mirror.behind.values().stream())
-                .mapToLong(Long::longValue)
-                .sum();
     }
 
     /** Returns what is limited now. */
     public synchronized Status status() {
         long now = nanos.getAsLong();
         Map<String, Map<Reason, Integer>> counts = new HashMap<>();
-        mirrors.forEach((name, mirror) -> mirror.waiting.forEach(fetch -> {
+        mirrors.forEach((name, mirror) -> mirror.waiting().forEach(fetch -> {
             Reason reason = !mirror.limit.allows(fetch, now)
                     ? Reason.MIRROR
                     : !all.allows(fetch, now) ? Reason.DAEMON : Reason.CLIENTS;
@@ -108,12 +108,14 @@ public final class FetchPace {
     /** Lets go whoever may. */
     private synchronized void release() {
         long now = nanos.getAsLong();
-        for (Optional<Mirror> next = next(now); next.isPresent(); next = next(now)) {
-            Fetch fetch = next.get().waiting.remove();
-            next.get().spend(fetch.bytes, fetch.farBehind);
-            fetch.go.run();
+        if (now - reviewedNanos >= REVIEW_NANOS) {
+            reviewedNanos = now;
+            mirrors.values().forEach(mirror -> mirror.review(now));
         }
-        if (!ticking && mirrors.values().stream().anyMatch(mirror -> !mirror.waiting.isEmpty())) {
+        for (Optional<Fetch> next = next(now); next.isPresent(); next = next(now)) {
+            next.get().mirror.start(next.get());
+        }
+        if (!ticking && mirrors.values().stream().anyMatch(Mirror::isWaiting)) {
             ticking = true;
             timer.accept(this::tick, TICK);
         }
@@ -124,14 +126,12 @@ public final class FetchPace {
         release();
     }
 
-    /** Returns the mirror whose first fetch is the next to go, if one may go now. */
-    private Optional<Mirror> next(long now) {
-        return mirrors.values().stream()
-                .filter(mirror -> !mirror.waiting.isEmpty() && mirror.allows(mirror.waiting.element(), now))
-                .min(Comparator.comparing(mirror -> mirror.waiting.element(), Fetch.ORDER));
+    /** Returns the fetch that is the next to go, if one may go now. */
+    private Optional<Fetch> next(long now) {
+        return mirrors.values().stream().flatMap(mirror -> mirror.allowed(now)).min(Fetch.ORDER);
     }
 
-    private record Fetch(long number, long bytes, boolean farBehind, Runnable go) {
+    private record Fetch(Mirror mirror, long number, long bytes, boolean farBehind, Allowance allowance, Runnable go) {
         private static final Comparator<Fetch> ORDER =
                 Comparator.comparing(Fetch::farBehind).thenComparing(Fetch::number);
     }
@@ -164,9 +164,12 @@ public final class FetchPace {
 
     /** Limits and fetches of one mirror. Thread-safe. */
     public final class Mirror {
-        private final PriorityQueue<Fetch> waiting = new PriorityQueue<>(Fetch.ORDER);
+        /** Fetches that wait only for the limits of the mirror and the daemon. */
+        private final Queue<Fetch> exempt = new PriorityQueue<>(Fetch.ORDER);
+        /** Fetches that also wait for the limit for clients, oldest first. */
+        private final Queue<Fetch> yielding = new ArrayDeque<>();
+
         private final Limit limit;
-        private final Map<Object, Long> behind = new HashMap<>();
 
         private Mirror(long now) {
             limit = new Limit(now);
@@ -184,68 +187,87 @@ public final class FetchPace {
          *
          * @param bytes counted from its turn on; what really came is corrected with {@link #spent}
          * @param farBehind whether the copy still has much to get
+         * @param allowance of the partition
          * @param go called at its turn, maybe within this call; must not block
          * @return true: no limit concerns it, it may go at once, and {@code go} is not called
          */
-        public boolean turn(long bytes, boolean farBehind, Runnable go) {
+        public boolean turn(long bytes, boolean farBehind, Allowance allowance, Runnable go) {
             synchronized (FetchPace.this) {
-                if (smallest(farBehind) == 0) {
-                    spend(bytes, farBehind);
+                boolean yields = farBehind && !allowance.pay(bytes, nanos.getAsLong());
+                if (smallest() == 0 && (!yields || clients.bytesPerSecond == 0)) {
+                    spend(bytes, yields);
                     return true;
                 }
-                waiting.add(new Fetch(requested++, bytes, farBehind, go));
+                (yields ? yielding : exempt).add(new Fetch(this, requested++, bytes, farBehind, allowance, go));
                 release();
                 return false;
             }
         }
 
-        /**
-         * Says how much some of the mirror's copies still have to get.
-         *
-         * @param copies any object that stands for them
-         * @param bytes of those that are far behind; 0 when the copies end
-         */
-        public void behind(Object copies, long bytes) {
-            synchronized (FetchPace.this) {
-                if (bytes == 0) {
-                    behind.remove(copies);
-                } else {
-                    behind.put(copies, bytes);
-                }
-            }
-        }
-
         /** Counts bytes that came without being counted before; below 0: that were counted and did not come. */
-        public void spent(long bytes, boolean farBehind) {
+        public void spent(long bytes, boolean farBehind, Allowance allowance) {
             synchronized (FetchPace.this) {
-                spend(bytes, farBehind);
+                spend(bytes, farBehind && !allowance.correct(bytes));
             }
         }
 
-        /** Returns the smallest limit that concerns a copy, in bytes per second; 0: none does. */
-        public long smallest(boolean farBehind) {
+        /** Returns the smaller of the mirror's and the daemon's limit, in bytes per second; 0: neither is set. */
+        public long smallest() {
             synchronized (FetchPace.this) {
-                long smallest = Long.MAX_VALUE;
-                for (Limit one : new Limit[] {limit, all, clients}) {
-                    if (one.bytesPerSecond > 0 && (farBehind || one != clients)) {
-                        smallest = Math.min(smallest, one.bytesPerSecond);
-                    }
-                }
-                return smallest == Long.MAX_VALUE ? 0 : smallest;
+                return smaller(limit.bytesPerSecond, all.bytesPerSecond);
             }
         }
 
-        private boolean allows(Fetch fetch, long now) {
-            return limit.allows(fetch, now)
-                    && all.allows(fetch, now)
-                    && (!fetch.farBehind || clients.allows(fetch, now));
+        /** Returns the smallest limit for a partition that is far behind, in bytes per second; 0: it has none. */
+        public long smallest(Allowance allowance) {
+            synchronized (FetchPace.this) {
+                return clients.bytesPerSecond == 0
+                        ? smallest()
+                        : smaller(smallest(), Math.max(clients.bytesPerSecond, allowance.bytesPerSecond()));
+            }
         }
 
-        private void spend(long bytes, boolean farBehind) {
+        private static long smaller(long one, long other) {
+            return one == 0 || other == 0 ? Math.max(one, other) : Math.min(one, other);
+        }
+
+        private Stream<Fetch> waiting() {
+            return Stream.concat(exempt.stream(), yielding.stream());
+        }
+
+        private boolean isWaiting() {
+            return !exempt.isEmpty() || !yielding.isEmpty();
+        }
+
+        /** Exempts the waiting fetches that their allowances can pay for by now. */
+        private void review(long now) {
+            for (int left = yielding.size(); left > 0; left--) {
+                Fetch fetch = yielding.remove();
+                (fetch.allowance.pay(fetch.bytes, now) ? exempt : yielding).add(fetch);
+            }
+        }
+
+        /** Returns the first fetch of each queue, if it may go now. */
+        private Stream<Fetch> allowed(long now) {
+            return Stream.concat(
+                            Stream.ofNullable(exempt.peek()),
+                            Stream.ofNullable(yielding.peek()).filter(fetch -> clients.allows(fetch, now)))
+                    .filter(fetch -> limit.allows(fetch, now) && all.allows(fetch, now));
+        }
+
+        /** @param fetch the first of one of the queues */
+        private void start(Fetch fetch) {
+            boolean yields = fetch.equals(yielding.peek());
+            (yields ? yielding : exempt).remove();
+            spend(fetch.bytes, yields);
+            fetch.go.run();
+        }
+
+        private void spend(long bytes, boolean yields) {
             long now = nanos.getAsLong();
             limit.spend(bytes, now);
             all.spend(bytes, now);
-            if (farBehind) {
+            if (yields) {
                 clients.spend(bytes, now);
                 catchUpBytes += bytes;
             }

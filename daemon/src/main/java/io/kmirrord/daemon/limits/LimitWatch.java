@@ -123,8 +123,7 @@ public final class LimitWatch implements AutoCloseable {
                 (now.nanos - before.nanos) / 1e9,
                 now.requests() - before.requests(),
                 now.times.squaredMs() - before.times.squaredMs(),
-                now.catchUpBytes - before.catchUpBytes,
-                pace.behind()));
+                now.catchUpBytes - before.catchUpBytes));
     }
 
     @Override

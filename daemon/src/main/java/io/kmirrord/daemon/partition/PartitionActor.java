@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
 import io.kmirrord.daemon.replication.CopyAge;
 import io.kmirrord.daemon.replication.CopyReport;
@@ -78,6 +79,7 @@ final class PartitionActor {
     private long tombstonesMs;
 
     private CopyAge age = new CopyAge(-1);
+    private Allowance allowance = new Allowance();
     private final LogStartWatch logStart = new LogStartWatch();
     /** The last progress of the copies before this one, null if there was none. */
     private @Nullable Progress progressBefore;
@@ -124,6 +126,9 @@ final class PartitionActor {
             progressBefore = null;
             age = new CopyAge(-1);
             logStart.reset();
+        } else if (state.name() == StateName.STOPPED) {
+            // The next generation may have another source.
+            allowance = new Allowance();
         }
         if (leadership && step.outcome() == Step.Outcome.MOVE) {
             // What was requested under the leadership before must not go on beside what this one asks for.
@@ -219,6 +224,7 @@ final class PartitionActor {
                             memory.sourceClusterId(),
                             memory.anchor(),
                             memory.highestSourceEpoch()),
+                    allowance,
                     this::tombstonesMayBeGone,
                     report -> reported(start, report));
             return Optional.empty();

@@ -88,7 +88,11 @@ public final class BrokerFetcher implements AutoCloseable {
     }
 
     private void ordinary(FetchTarget target) {
-        if (pace.turn(target.countedBytes(), target.farBehind(), () -> queue.post(() -> turned(target)))) {
+        if (pace.turn(
+                target.countedBytes(),
+                target.farBehind(),
+                target.allowance(),
+                () -> queue.post(() -> turned(target)))) {
             send(target);
         } else {
             leave(target.position().partition());
@@ -100,7 +104,7 @@ public final class BrokerFetcher implements AutoCloseable {
         if (held.remove(target.position().partition(), target)) {
             send(target);
         } else {
-            pace.spent(-target.countedBytes(), target.farBehind());
+            pace.spent(-target.countedBytes(), target.farBehind(), target.allowance());
         }
     }
 
@@ -160,14 +164,14 @@ public final class BrokerFetcher implements AutoCloseable {
     }
 
     /** Called by a lane with the data for a partition, before its listener. */
-    void answered(FetchedPartition answer) {
-        ahead.answered(answer);
+    void answered(FetchTarget target, FetchedPartition answer) {
+        ahead.answered(answer, target.allowance());
     }
 
     /** Called by a lane when a fetch has ended, before its listener, with the bytes that it brought. */
     void done(FetchTarget target, int bytes) {
         where.remove(target.position().partition());
-        pace.spent(bytes - target.countedBytes(), target.farBehind());
+        pace.spent(bytes - target.countedBytes(), target.farBehind(), target.allowance());
     }
 
     /** Called by a lane when all listeners of an answer were called. */

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.replication;
 
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.replication.CopyState.Copying;
 import io.kmirrord.daemon.source.SourceLeader;
 import io.kmirrord.protocol.BatchHeader;
@@ -26,6 +27,7 @@ public final class CopyRunner {
     private static final Logger LOG = LoggerFactory.getLogger(CopyRunner.class);
 
     private final Target target;
+    private final Allowance allowance;
     private final CopyMachine machine;
     private final RandomGenerator random;
     private final MirrorCopies copies;
@@ -61,12 +63,14 @@ public final class CopyRunner {
 
     CopyRunner(
             Target target,
+            Allowance allowance,
             CopyMachine machine,
             RandomGenerator random,
             MirrorCopies copies,
             BooleanSupplier tombstonesMayBeGone,
             Consumer<CopyReport> listener) {
         this.target = target;
+        this.allowance = allowance;
         this.machine = machine;
         this.random = random;
         this.copies = copies;
@@ -77,6 +81,10 @@ public final class CopyRunner {
 
     Target target() {
         return target;
+    }
+
+    Allowance allowance() {
+        return allowance;
     }
 
     /** The topic id to fetch with: the zero id where the source has none. */
@@ -184,8 +192,17 @@ public final class CopyRunner {
             return;
         }
         answeredNanos = System.nanoTime();
-        listener.accept(progress.answer());
+        reportAnswer(progress);
         listener.accept(progress.report());
+    }
+
+    private void reportAnswer(Progress progress) {
+        long sourceEnd = progress.sourceHighWatermark();
+        // Until it has fetched records, a copy cannot tell how far behind it is.
+        if (sourceEnd >= 0 && (bytesPerOffset > 0 || sourceEnd <= progress.log().end())) {
+            allowance.sourceAt(sourceEnd, bytesPerOffset, copies.isFarBehind(bytesBehind()), answeredNanos);
+        }
+        listener.accept(progress.answer());
     }
 
     /**
@@ -218,7 +235,7 @@ public final class CopyRunner {
                 copies.unsettled(this);
             }
             if (answered) {
-                listener.accept(progress.answer());
+                reportAnswer(progress);
             }
         }
         boolean used = false;

@@ -206,7 +206,7 @@ final class FetchLane implements AutoCloseable {
                 owner.done(target, answer.records().readableBytes());
             }
             if (answer.records().isReadable()) {
-                owner.answered(answer);
+                owner.answered(target, answer);
             }
             target.listener().fetched(answer);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication;
 
+import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.protocol.FetchPosition;
 
 /**
@@ -9,8 +10,9 @@ import io.kmirrord.protocol.FetchPosition;
  * @param position as sent to the source
  * @param listener called on the shard's queue
  * @param farBehind whether the copy has more to get than one fetch brings
+ * @param allowance of the partition
  */
-public record FetchTarget(FetchPosition position, FetchListener listener, boolean farBehind) {
+public record FetchTarget(FetchPosition position, FetchListener listener, boolean farBehind, Allowance allowance) {
     /** Returns what is counted against limits from its turn on: the next data for a copy that is nearly up to date may be far away. */
     int countedBytes() {
         return farBehind ? position.maxBytes() : 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication;
 
+import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceLeader;
@@ -89,10 +90,15 @@ public final class MirrorCopies implements AutoCloseable {
      * Starts a copy; what it finds goes to the listener, on the queue.
      *
      * @param tombstonesMayBeGone whether the source may have removed tombstones that are not copied yet; asked on the queue
+     * @param allowance of the partition; it outlives the copy, so that it covers an outage that ended the previous copy
      */
     public CopyRunner start(
-            CopyRunner.Target target, BooleanSupplier tombstonesMayBeGone, Consumer<CopyReport> listener) {
-        CopyRunner runner = new CopyRunner(target, machine, settings.random(), this, tombstonesMayBeGone, listener);
+            CopyRunner.Target target,
+            Allowance allowance,
+            BooleanSupplier tombstonesMayBeGone,
+            Consumer<CopyReport> listener) {
+        CopyRunner runner =
+                new CopyRunner(target, allowance, machine, settings.random(), this, tombstonesMayBeGone, listener);
         runners.add(runner);
         if (sourceStatus(runner).blocker() == null) {
             // Not within the call: what it reports at once must find the caller ready.
@@ -190,21 +196,12 @@ public final class MirrorCopies implements AutoCloseable {
         return progress == null || progress.isSettled();
     }
 
-    /**
-     * Asks the source for ends that no fetch will report soon, and says how far its copies are behind; to be called
-     * once a second.
-     */
+    /** Asks the source for ends that no fetch will report soon; to be called once a second. */
     public void followSource() {
         sourceEnds.poll(runners, System.nanoTime(), unchangedEvery());
-        long sum = 0;
-        for (CopyRunner runner : unsettled) {
-            long behind = runner.bytesBehind();
-            sum += isFarBehind(behind) ? behind : 0;
-        }
-        settings.pace().behind(this, sum);
     }
 
-    private boolean isFarBehind(long bytes) {
+    boolean isFarBehind(long bytes) {
         return bytes > settings.partitionMaxBytes();
     }
 
@@ -308,14 +305,18 @@ public final class MirrorCopies implements AutoCloseable {
         TopicIdPartition partition = new TopicIdPartition(runner.sourceId(), name(runner));
         long behind = runner.bytesBehind();
         FetchPosition position = new FetchPosition(
-                partition, fetch.offset(), fetch.from().epoch(), fetch.lastEpoch(), fetchBytes(behind));
+                partition,
+                fetch.offset(),
+                fetch.from().epoch(),
+                fetch.lastEpoch(),
+                fetchBytes(behind, runner.allowance()));
         FetchListener listener = new Listener(runner, fetch.attempt(), settings.meter(), checks);
-        fetch(runner, fetch.from(), new FetchTarget(position, listener, isFarBehind(behind)));
+        fetch(runner, fetch.from(), new FetchTarget(position, listener, isFarBehind(behind), runner.allowance()));
     }
 
     /** Returns how much a fetch may bring: under a limit so little that no partition takes the turns of others for long. */
-    private int fetchBytes(long behind) {
-        long limit = settings.pace().smallest(true);
+    private int fetchBytes(long behind, Allowance allowance) {
+        long limit = settings.pace().smallest(allowance);
         int most = settings.partitionMaxBytes();
         long share = behind < 0 ? 0 : limit / FETCHES_PER_SECOND;
         return limit == 0 ? most : (int) Math.min(most, Math.max(LEAST_BYTES, share));
@@ -362,7 +363,6 @@ public final class MirrorCopies implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        settings.pace().behind(this, 0);
         fetchers.values().forEach(BrokerFetcher::close);
         fetchers.clear();
         fetching.clear();

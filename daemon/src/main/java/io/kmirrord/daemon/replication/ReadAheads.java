@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication;
 
+import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.FetchResult;
@@ -55,6 +56,7 @@ final class ReadAheads implements AutoCloseable {
     private static final class Entry {
         private final TopicIdPartition partition;
         private final ReadAhead ahead;
+        private final Allowance allowance;
         /** Size of the copy's latest fetch. It follows the limits, and is small for the first fetch under a limit. */
         private int leastBytes;
 
@@ -65,7 +67,8 @@ final class ReadAheads implements AutoCloseable {
         /** Counted for its turn; above 0 only while that lasts. */
         private int counted;
 
-        private Entry(FetchedPartition answer) {
+        private Entry(FetchedPartition answer, Allowance allowance) {
+            this.allowance = allowance;
             partition = answer.position().partition();
             ahead = new ReadAhead(answer);
             leastBytes = answer.position().maxBytes();
@@ -117,7 +120,7 @@ final class ReadAheads implements AutoCloseable {
     }
 
     /** Takes up an answer to an ordinary fetch, before its listener: decides whether to read ahead from its end on. */
-    void answered(FetchedPartition answer) {
+    void answered(FetchedPartition answer, Allowance allowance) {
         // Without topic ids each answer is proved to follow the one before, which takes a fetch between the two.
         if (paused()
                 || !window.admits(entries.size())
@@ -125,7 +128,7 @@ final class ReadAheads implements AutoCloseable {
                 || !ReadAhead.sound(answer)) {
             return;
         }
-        Entry entry = new Entry(answer);
+        Entry entry = new Entry(answer, allowance);
         if (entry.ahead.bytesLeft() > entry.leastBytes && worthwhile(entry)) {
             stop(entry.partition);
             entries.put(entry.partition, entry);
@@ -209,13 +212,13 @@ final class ReadAheads implements AutoCloseable {
 
     private int readBytes(Entry entry) {
         // Under a limit, smaller reads spread the load more evenly.
-        int efficient = pace.smallest(true) == 0 ? window.efficientBytes() : 0;
+        int efficient = pace.smallest(entry.allowance) == 0 ? window.efficientBytes() : 0;
         return window.readBytes(entry.ahead.batchBytes(), Math.max(entry.leastBytes, efficient), maxBytes);
     }
 
     private boolean worthwhile(Entry entry) {
         int bytes = readBytes(entry);
-        long limit = pace.smallest(true);
+        long limit = pace.smallest(entry.allowance);
         // One read must not take the turns of others for long.
         return window.worthwhile(entry.ahead.batchBytes(), bytes) && (limit == 0 || bytes < limit / 2);
     }
@@ -248,12 +251,12 @@ final class ReadAheads implements AutoCloseable {
 
     private boolean mayRead(Entry entry, int bytes) {
         if (entry.counted > 0) {
-            pace.spent(bytes - entry.counted, true);
+            pace.spent(bytes - entry.counted, true, entry.allowance);
             entry.counted = 0;
             return true;
         }
         if (!entry.held) {
-            entry.held = !pace.turn(bytes, true, () -> queue.post(() -> turned(entry, bytes)));
+            entry.held = !pace.turn(bytes, true, entry.allowance, () -> queue.post(() -> turned(entry, bytes)));
             return !entry.held;
         }
         return false;
@@ -263,7 +266,7 @@ final class ReadAheads implements AutoCloseable {
         entry.held = false;
         entry.counted = bytes;
         pump();
-        pace.spent(-entry.counted, true);
+        pace.spent(-entry.counted, true, entry.allowance);
         entry.counted = 0;
         giveUpIfBlocked(entry);
     }
@@ -274,7 +277,7 @@ final class ReadAheads implements AutoCloseable {
         }
         Optional<CompletableFuture<FetchResult>> sent = fetches.fetch(read.position());
         if (sent.isEmpty()) {
-            pace.spent(-read.position().maxBytes(), true);
+            pace.spent(-read.position().maxBytes(), true, entry.allowance);
             entry.ahead.remove(read);
             return false;
         }
@@ -287,7 +290,7 @@ final class ReadAheads implements AutoCloseable {
     }
 
     private void arrived(Entry entry, ReadAhead.Read read, @Nullable FetchResult result, @Nullable Throwable problem) {
-        pace.spent((result == null ? 0 : result.sizeInBytes()) - read.position().maxBytes(), true);
+        pace.spent((result == null ? 0 : result.sizeInBytes()) - read.position().maxBytes(), true, entry.allowance);
         if (!entry.equals(entries.get(entry.partition))) {
             abandoned--;
             if (result != null) {

@@ -21,11 +21,6 @@ final class CatchUpThrottleTest {
     /** By how much chance, and other work of the machine, change the time of all requests of a second. */
     private double chance = 0.1;
 
-    /** What the source gets in a second, and what of it is not copied yet. */
-    private double written;
-
-    private double behind;
-
     private int requests = 500;
     private long limit;
     private double speed;
@@ -36,8 +31,7 @@ final class CatchUpThrottleTest {
         for (int second = 0; second < seconds; second++) {
             speed = limit == 0 ? possible : Math.min((double) limit, possible);
             double mean = alone * Math.max(1, speed / harmful) * Math.exp(chance * random.nextGaussian());
-            behind = Math.max(0, behind + written - speed);
-            limit = care.next(1, requests, Math.round(requests * mean * mean), Math.round(speed), Math.round(behind));
+            limit = care.next(1, requests, Math.round(requests * mean * mean), Math.round(speed));
             sum += speed;
         }
         return sum / seconds;
@@ -99,15 +93,6 @@ final class CatchUpThrottleTest {
             run(1);
             assertThat(speed).isGreaterThanOrEqualTo(CatchUpThrottle.LEAST_BYTES);
         }
-    }
-
-    @Test
-    void copiesCatchUpWithASourceThatIsWrittenToWhateverThatCostsProducers() {
-        harmful = MB;
-        written = 50 * MB;
-        behind = 10_000 * MB;
-        run(3_600);
-        assertThat(behind).isLessThan(1_000 * MB);
     }
 
     @Test

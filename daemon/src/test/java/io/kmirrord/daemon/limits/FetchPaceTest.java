@@ -17,6 +17,7 @@ final class FetchPaceTest {
     private long now;
     private final Queue<Runnable> timers = new ArrayDeque<>();
     private final FetchPace pace = new FetchPace(() -> now, (task, delay) -> timers.add(task));
+    private final Allowance idle = new Allowance();
     private final Map<String, Long> fetched = new HashMap<>();
 
     /** Fetches one after the other; each answer comes at once. */
@@ -25,13 +26,13 @@ final class FetchPaceTest {
         next[0] = () -> {
             fetched.merge(partition, bytes, Long::sum);
             timers.add(() -> {
-                if (pace.of(mirror).turn(bytes, farBehind, next[0])) {
+                if (pace.of(mirror).turn(bytes, farBehind, idle, next[0])) {
                     next[0].run();
                 }
             });
         };
         timers.add(() -> {
-            if (pace.of(mirror).turn(bytes, farBehind, next[0])) {
+            if (pace.of(mirror).turn(bytes, farBehind, idle, next[0])) {
                 next[0].run();
             }
         });
@@ -119,10 +120,11 @@ final class FetchPaceTest {
         Runnable[] next = new Runnable[1];
         next[0] = () -> {
             fetched.merge("p", 1L, Long::sum);
-            pace.of("a").spent(-MB, true);
-            timers.add(() -> assertThat(pace.of("a").turn(MB, true, next[0])).isFalse());
+            pace.of("a").spent(-MB, true, idle);
+            timers.add(
+                    () -> assertThat(pace.of("a").turn(MB, true, idle, next[0])).isFalse());
         };
-        timers.add(() -> assertThat(pace.of("a").turn(MB, true, next[0])).isFalse());
+        timers.add(() -> assertThat(pace.of("a").turn(MB, true, idle, next[0])).isFalse());
         run(Duration.ofSeconds(10));
         assertThat(fetched("p")).isGreaterThan(900);
     }

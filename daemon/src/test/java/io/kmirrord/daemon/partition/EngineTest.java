@@ -93,9 +93,9 @@ final class EngineTest {
         Map<String, String> limited = new HashMap<>(USABLE);
         limited.put("fetch.bytes.per.second", "5000");
         it.mirror(2, limited);
-        it.await(() -> it.pace.of("m").smallest(false) == 5_000);
+        it.await(() -> it.pace.of("m").smallest() == 5_000);
         it.mirror(3, USABLE);
-        it.await(() -> it.pace.of("m").smallest(false) == 0);
+        it.await(() -> it.pace.of("m").smallest() == 0);
         assertThat(it.clients).hasSize(1);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.FakeBatch;
 import io.kmirrord.daemon.fake.FakeSource;
+import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.FetchOptions;
@@ -76,7 +77,10 @@ final class BrokerFetcherTest {
 
         private void fetch() {
             fetcher.fetch(new FetchTarget(
-                    new FetchPosition(partition, next.get(), 3, -1, maxBytes.applyAsInt(next.get())), this, false));
+                    new FetchPosition(partition, next.get(), 3, -1, maxBytes.applyAsInt(next.get())),
+                    this,
+                    false,
+                    new Allowance()));
         }
 
         void write() {

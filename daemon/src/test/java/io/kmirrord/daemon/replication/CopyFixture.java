@@ -8,6 +8,7 @@ import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.fake.FakeBatch;
 import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.daemon.fake.FakeSource;
+import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.SourceTopic;
@@ -49,6 +50,7 @@ abstract class CopyFixture {
     final EventQueue queue = new EventQueue("kmirrord-shard-0");
     final Map<TopicIdPartition, CopyRunner> runners = new ConcurrentHashMap<>();
     final Map<TopicIdPartition, List<CopyReport>> reports = new ConcurrentHashMap<>();
+    final Map<TopicIdPartition, Allowance> allowances = new ConcurrentHashMap<>();
     final AtomicLong fetched = new AtomicLong();
     final AtomicLong metered = new AtomicLong();
     final AtomicLong refreshes = new AtomicLong();
@@ -139,6 +141,7 @@ abstract class CopyFixture {
                 partition,
                 copies.start(
                         target,
+                        allowances.computeIfAbsent(partition, first -> new Allowance()),
                         () -> tombstonesMayBeGone,
                         report -> reports.getOrDefault(partition, List.of()).add(report))));
     }

@@ -9,6 +9,7 @@ import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.fake.FakeBatch;
+import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.source.SourceViews;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.Anchor;
@@ -261,6 +262,7 @@ final class MirrorCopiesTest extends CopyFixture {
         reports.put(P0, new CopyOnWriteArrayList<>());
         queue.post(() -> copies.start(
                 target,
+                new Allowance(),
                 () -> false,
                 report -> reports.getOrDefault(P0, List.of()).add(report)));
         await(() -> failed(P0, FailureCode.SOURCE_OTHER_CLUSTER));

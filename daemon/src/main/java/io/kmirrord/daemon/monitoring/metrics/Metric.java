@@ -180,7 +180,8 @@ public enum Metric {
     CATCH_UP_LIMIT(
             Kind.GAUGE,
             "kmirrord_catch_up_limit_bytes_per_second",
-            "Fetch throughput limit for partitions with a large lag, which protects the local broker's"
+            "Fetch throughput limit for partitions with a large lag, beyond twice their write rate on the source,"
+                    + " which protects the local broker's"
                     + " producers; 0 means no limit, because there are no producers or fetch.yields.to.clients is false"),
     LIMITED_PARTITIONS(
             Kind.GAUGE,

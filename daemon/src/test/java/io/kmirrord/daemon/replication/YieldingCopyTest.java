@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Copies under a limit for clients that lets almost nothing pass, with ordinary fetches and with reads ahead. */
+final class YieldingCopyTest extends CopyFixture {
+    private static final int BATCHES = 3_000;
+    private static final long END = 5L * BATCHES;
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void newRecordsAreReplicatedAfterAnOutageWhileOldDataYields(int roundTripMs) {
+        source.roundTrip(Duration.ofMillis(roundTripMs));
+        pace.limitCatchUp(1);
+        fill(P0, 0, 1, 3);
+        fill(P1, 0, 5 * BATCHES, 3);
+        view(ID, 3);
+        led(P0, 13);
+        led(P1, 13);
+        await(() -> bridge.log(P0).end() == 5 && !pace.status().waiting().isEmpty());
+
+        stop(P0).join();
+        fill(P0, 5, 2 * BATCHES, 3);
+        led(P0, 13);
+
+        await(() -> bridge.log(P0).end() == 5 + 2 * END);
+        assertThat(bridge.log(P1).end()).isLessThan(2 * END);
+    }
+}
