@@ -81,6 +81,15 @@ public record Core(
         return rewind == null ? null : rewind.partitions().get(partition.partition());
     }
 
+    /** Returns whether this generation has replicated, and was asked to stop where it is. */
+    boolean isPlainStop() {
+        return desired.generation() == generation
+                && desired.state() == Desired.STOPPED
+                && desired.rewind() == null
+                && memory.touch() == Touch.MIRRORED
+                && memory.cuts().rewind() == null;
+    }
+
     /** Returns whether a stop may open the partition. */
     boolean mayOpen() {
         Rewind rewind = rewind();

@@ -17,6 +17,8 @@ import java.util.List;
  *   <li>Only the last effect of a list that has a result answers with an event; any of them may answer with
  *       {@link Event.EffectFailed}, after which the rest of the list is dropped.
  *   <li>{@link PersistState} is repeated until acknowledged; it is given up only when leadership is lost.
+ *   <li>{@link AnnounceState} counts as acknowledged once the writer has it. Its record lands before the daemon's later
+ *       records of the partition, or never.
  * </ol>
  * Each is idempotent: after a crash between any two the state that was persisted last is entered again and asks for
  * the same.
@@ -28,6 +30,12 @@ public sealed interface Effect {
 
     /** Writes the state record, read back through the view by everybody. Lower keys are tombstoned after the ack. */
     record PersistState(EffectId id, PartitionId partition, Recorded recorded) implements Effect {}
+
+    /**
+     * Writes the same record as {@link PersistState}, without waiting for it. Only for a state that the next leader can
+     * derive from the desired state and the log (decision 0014).
+     */
+    record AnnounceState(EffectId id, PartitionId partition, Recorded recorded) implements Effect {}
 
     /**
      * Loop, reverse mirror and position at the source, read from the source's state topic; its leader epoch and log

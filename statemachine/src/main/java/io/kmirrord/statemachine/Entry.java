@@ -36,6 +36,13 @@ final class Entry {
         return new Effect.PersistState(state.core().effectId(), state.partition(), Records.of(state, now));
     }
 
+    /** Records a step of a stop that has appended nothing yet. A plain stop does not wait for that record (decision 0014). */
+    static Effect announceIfPlain(Stopping state, Now now) {
+        return state.core().isPlainStop()
+                ? new Effect.AnnounceState(state.core().effectId(), state.partition(), Records.of(state, now))
+                : persist(state, now);
+    }
+
     static Step preparing(Core from, Now now, String reason) {
         Preparing next = new Preparing(from.next(), new PreparingJob.CheckingSource());
         return Step.move(
@@ -128,8 +135,9 @@ final class Entry {
         // An untouched partition still has its own transactions: their markers must be appended until it opens
         // (hazards.md#markers-at-a-fence).
         FencePhase phase = next.core().memory().touch() == Touch.UNTOUCHED ? FencePhase.PREPARING : FencePhase.STOPPING;
-        return Step.move(
-                next, reason, persist(next, now), new Effect.StopFetcher(id), new Effect.PutFence(id, phase, true));
+        // The position may only have been announced so far, and this leadership's appends depend on it (I7).
+        Effect record = next.position() == null ? announceIfPlain(next, now) : persist(next, now);
+        return Step.move(next, reason, record, new Effect.StopFetcher(id), new Effect.PutFence(id, phase, true));
     }
 
     /** Enters STOPPED and, where the operator has already started again, the next generation. */

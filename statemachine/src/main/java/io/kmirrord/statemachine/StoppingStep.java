@@ -15,7 +15,7 @@ public enum StoppingStep {
     TRUNCATING,
     /** Of a rewind: the in-sync replicas truncate. Step 2 follows again. */
     AWAITING_BARRIER,
-    /** Steps 3 and 4: LME and LMO are persisted, then the DLE is raised to E. Ends with the leadership it makes. */
+    /** Steps 3 and 4: LME and LMO are written, and the DLE is raised to E. Ends with the leadership it makes. */
     RAISING_EPOCH,
     /** Step 5: ABORT markers, and the COMMIT markers of a rewind, below HW. */
     ABORTING,

@@ -56,13 +56,13 @@ final class StoppingSteps {
         }
         int dle = state.core().leaderEpoch();
         if (dle < stopEpoch) {
-            int target = EpochBlocks.towards(dle, stopEpoch);
-            return go(
-                    state,
-                    StoppingStep.RAISING_EPOCH,
-                    now,
+            Stopping raising =
+                    new Stopping(state.core().next(), StoppingStep.RAISING_EPOCH, position, stopEpoch, state.mark());
+            return Step.move(
+                    raising,
                     "LME " + position.lme() + ", LMO " + position.lmo(),
-                    id -> new Effect.RaiseEpoch(id, target));
+                    Entry.announceIfPlain(raising, now),
+                    new Effect.RaiseEpoch(raising.core().effectId(), EpochBlocks.towards(dle, stopEpoch)));
         }
         boolean ownTransactions = state.core().memory().touch() == Touch.UNTOUCHED;
         Rewind.Target target = state.core().target();

@@ -103,7 +103,7 @@ final class MatrixTest {
     }
 
     @Test
-    void everyMoveThatChangesTheStateIsPersistedFirst() {
+    void everyMoveThatChangesTheStateIsWrittenFirst() {
         for (PartitionState state : MatrixSamples.states()) {
             for (Event event : MatrixSamples.events(state)) {
                 Step step = Machine.step(state, event, new Now(Walk.START_MS, 0.5));
@@ -116,6 +116,11 @@ final class MatrixTest {
                             .as("%s %s", state.name(), event)
                             .satisfiesAnyOf(
                                     first -> assertThat(foundAsRecorded).isTrue(),
+                                    first -> {
+                                        assertThat(first).containsInstanceOf(Effect.AnnounceState.class);
+                                        assertThat(next.name()).isEqualTo(StateName.STOPPING);
+                                        assertThat(next.core().isPlainStop()).isTrue();
+                                    },
                                     first -> assertThat(first).containsInstanceOf(Effect.PersistState.class));
                 }
             }

@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.PartitionState.Stopped;
 import io.kmirrord.statemachine.PartitionState.Stopping;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,8 @@ final class StoppingTest {
             DesiredState stop = new DesiredState(1, 9, Desired.STOPPED, false, false);
             Step step = Machine.step(state, new Event.DesiredStateChanged(stop, Walk.SETTINGS), new Now(1, 0));
             assertThat(step.next().name()).as("%s", state).isEqualTo(StateName.STOPPING);
-            assertThat(names(step)).startsWith("PersistState", "StopFetcher", "PutFence");
+            String record = led.core().memory().touch() == Touch.MIRRORED ? "AnnounceState" : "PersistState";
+            assertThat(names(step)).startsWith(record, "StopFetcher", "PutFence");
         }
     }
 
@@ -42,9 +44,9 @@ final class StoppingTest {
         Walk walk = Walk.stopped();
         assertThat(walk.steps().stream().skip(Walk.mirroring().steps().size()).map(StoppingTest::names))
                 .containsExactly(
-                        List.of("PersistState", "StopFetcher", "PutFence"),
+                        List.of("AnnounceState", "StopFetcher", "PutFence"),
                         List.of("AwaitHighWatermark"),
-                        List.of("PersistState", "RaiseEpoch"),
+                        List.of("AnnounceState", "RaiseEpoch"),
                         List.of("PersistState", "StopFetcher", "PutFence"),
                         List.of("AwaitHighWatermark"),
                         List.of("AbortOpen"),
@@ -54,6 +56,29 @@ final class StoppingTest {
         assertThat(((Stopped) walk.state()).mark()).isEqualTo(61);
         assertThat(((Stopped) walk.state()).position())
                 .isEqualTo(new Position("source-cluster", 5, 60, E, Walk.START_MS + 40));
+    }
+
+    @Test
+    void everyOtherStopWaitsForAllItsRecords() {
+        Walk rewound = Walk.mirroring().request(Walk.rewind(1, 60, false)).stopAt(60);
+        DesiredState withoutTarget =
+                new DesiredState(1, 1, Desired.STOPPED, false, false, Map.of(), Map.of(), new Rewind(Map.of(), false));
+        Walk besideARewind = Walk.mirroring().request(withoutTarget).stopAt(60);
+        Walk untouched = new Walk().lead(20, desired(1, 1, Desired.STOPPED)).stopAt(60);
+        Walk overtaken =
+                Walk.mirroring().request(desired(2, 0, Desired.STOPPED)).stopAt(60);
+        for (Walk walk : List.of(rewound, besideARewind, untouched, overtaken)) {
+            assertThat(names(walk.last())).containsExactly("PersistState", "RaiseEpoch");
+            assertThat(walk.steps()).flatMap(StoppingTest::names).doesNotContain("AnnounceState");
+        }
+    }
+
+    @Test
+    void aRetryWaitsForThePositionThatWasOnlyAnnounced() {
+        Walk walk =
+                Walk.stopping().stopAt(60).fail(FailureCode.BRIDGE_UNAVAILABLE).result(Event.RetryDue::new);
+        assertThat(names(walk.last())).containsExactly("PersistState", "StopFetcher", "PutFence");
+        assertThat(Objects.requireNonNull(walk.recorded().position()).lmo()).isEqualTo(60);
     }
 
     @Test

@@ -176,12 +176,13 @@ final class Walk {
                 .result(Event.PartitionOpened::new);
     }
 
-    /** The record that the last persisting step wrote. */
+    /** The record that the last persisting or announcing step wrote. */
     Recorded recorded() {
         Recorded found = null;
         for (Step step : steps) {
             for (Effect effect : step.effects()) {
                 found = effect instanceof Effect.PersistState persist ? persist.recorded() : found;
+                found = effect instanceof Effect.AnnounceState announce ? announce.recorded() : found;
             }
         }
         assertThat(found).isNotNull();

@@ -49,6 +49,10 @@ final class Effects {
      *     source or the state topic failed with. Completes on any thread
      */
     CompletableFuture<Optional<Event>> run(MirrorPartition partition, Effect effect) {
+        if (effect instanceof Effect.AnnounceState announce) {
+            states.announce(partition, announce);
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         return effect instanceof Effect.PersistState persist
                 ? states.persist(partition, persist)
                 : answered(partition, effect).thenApply(Optional::of);

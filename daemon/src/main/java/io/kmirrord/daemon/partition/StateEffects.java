@@ -41,17 +41,32 @@ final class StateEffects {
      * stops acting then, and what waits here is abandoned.
      */
     CompletableFuture<Optional<Event>> persist(MirrorPartition partition, Effect.PersistState effect) {
-        Recorded recorded = effect.recorded();
+        CompletableFuture<Optional<Event>> done = new CompletableFuture<>();
+        write(partition, record(partition, effect.recorded()), effect.recorded(), done);
+        return done;
+    }
+
+    /**
+     * Hands a state to the writer, once. A retry could land after a later state with the same key, and compaction would then keep
+     * the older one (I11). The next persisted state includes this one.
+     */
+    void announce(MirrorPartition partition, Effect.AnnounceState effect) {
+        CompletableFuture<?> unused = writer.write(List.of(record(partition, effect.recorded())))
+                .whenComplete((nothing, problem) -> {
+                    if (problem != null) {
+                        warn(partition, "failed to write the progress of the stop", problem);
+                    }
+                });
+    }
+
+    private static StateRecord record(MirrorPartition partition, Recorded recorded) {
         RecordKey key = new RecordKey.MirrorPartitionState(
                 partition.id().mirror(),
                 partition.id().topicId(),
                 partition.id().partition(),
                 recorded.id().generation(),
                 recorded.id().leaderEpoch());
-        StateRecord record = new StateRecord(key, new RecordValue.MirrorPartitionState(partition.topic(), recorded));
-        CompletableFuture<Optional<Event>> done = new CompletableFuture<>();
-        write(partition, record, recorded, done);
-        return done;
+        return new StateRecord(key, new RecordValue.MirrorPartitionState(partition.topic(), recorded));
     }
 
     private void write(

@@ -115,7 +115,8 @@ class CrashPointsIT {
     @Tag("invariant")
     void aHandfulOfStops() throws Exception {
         List<String> points = List.of(
-                CrashPlan.before("STOPPING/REMOVING_FETCHER PersistState"),
+                CrashPlan.after("STOPPING/REMOVING_FETCHER AnnounceState"),
+                CrashPlan.after("STOPPING/RAISING_EPOCH RaiseEpoch"),
                 CrashPlan.after("STOPPING/ABORTING AbortOpen"),
                 CrashPlan.after("STOPPING/MARKING PutMark"),
                 CrashPlan.after("STOPPING/OPENING OpenPartition"));

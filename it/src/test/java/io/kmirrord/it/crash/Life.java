@@ -48,9 +48,10 @@ enum Life {
     STOPPED(
             "stopped with two transactions open",
             List.of(
-                    around("STOPPING/REMOVING_FETCHER", "PersistState", "StopFetcher", "PutFence"),
+                    around("STOPPING/REMOVING_FETCHER", "AnnounceState", "StopFetcher", "PutFence"),
                     around("STOPPING/AWAITING_HIGH_WATERMARK", "AwaitHighWatermark"),
-                    around("STOPPING/RAISING_EPOCH", "PersistState", "RaiseEpoch"),
+                    around("STOPPING/RAISING_EPOCH", "AnnounceState", "RaiseEpoch"),
+                    around("STOPPING/REMOVING_FETCHER", "PersistState"),
                     around("STOPPING/ABORTING", "AbortOpen"),
                     around("STOPPING/MARKING", "PutMark"),
                     around("STOPPING/OPENING", "PersistState", "OpenPartition"),
@@ -62,6 +63,7 @@ enum Life {
                     around("STOPPING/SALVAGING", "Salvage"),
                     around("STOPPING/TRUNCATING", "PersistState", "Truncate"),
                     around("STOPPING/AWAITING_BARRIER", "AwaitBarrier"),
+                    around("STOPPING/RAISING_EPOCH", "PersistState"),
                     around("STOPPING/ABORTING", "PersistState", "AbortOpen"),
                     List.of(after("STOPPING/MARKING PutMark")),
                     around("STOPPING/AWAITING_OPEN", "PersistState"),

@@ -86,6 +86,13 @@ final class Invariants {
         Violation.unless(!cluster.open(), "I3", () -> "appended to an open partition: " + cluster);
     }
 
+    /** A stop is about to append markers or the mark, after which the log end is no longer the LMO. */
+    static void stopAppends(SimCluster cluster, long generation) {
+        Recorded winner = cluster.recorded().orElse(null);
+        boolean recorded = winner != null && (winner.id().generation() > generation || winner.position() != null);
+        Violation.unless(recorded, "I7", () -> "appended before LME and LMO were recorded: " + cluster);
+    }
+
     /** The partition was opened to clients. */
     static void opened(SimCluster cluster, long generation) {
         Recorded winner = cluster.recorded().orElse(null);

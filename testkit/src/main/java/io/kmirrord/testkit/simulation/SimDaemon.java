@@ -5,6 +5,7 @@ import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.PartitionState;
+import io.kmirrord.statemachine.Recorded;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,6 +26,9 @@ final class SimDaemon {
     boolean watched;
 
     final Deque<Effect> effects = new ArrayDeque<>();
+    /** Announced states that its writer has not written yet, oldest first. They outlast a leadership. */
+    final Deque<Recorded> announced = new ArrayDeque<>();
+
     final List<Event> inbox = new ArrayList<>();
     final List<Timer> timers = new ArrayList<>();
 
@@ -68,6 +72,7 @@ final class SimDaemon {
     void crash() {
         state = new PartitionState.Unknown(cluster.partition);
         effects.clear();
+        announced.clear();
         inbox.clear();
         timers.clear();
         fetcher = null;
@@ -81,7 +86,7 @@ final class SimDaemon {
     }
 
     boolean busy() {
-        return !effects.isEmpty() || !inbox.isEmpty() || watch || watched;
+        return !effects.isEmpty() || !announced.isEmpty() || !inbox.isEmpty() || watch || watched;
     }
 
     @Override

@@ -46,9 +46,8 @@ final class SimEffects {
         }
         SimBridge bridge = new SimBridge(cluster, options);
         SimCluster source = simulation.other(cluster);
-        if (effect instanceof Effect.PersistState it) {
-            persist(cluster, it.recorded());
-            done(daemon, null);
+        if (effect instanceof Effect.PersistState || effect instanceof Effect.AnnounceState) {
+            write(daemon, effect);
         } else if (effect instanceof Effect.ReadSourcePosition) {
             SimLog log = source.leaderLog();
             answer(daemon, log == null ? unreachable(id) : position(id, cluster, source, log));
@@ -105,6 +104,23 @@ final class SimEffects {
         } else {
             done(daemon, null);
         }
+    }
+
+    private void write(SimDaemon daemon, Effect effect) {
+        if (effect instanceof Effect.AnnounceState it) {
+            daemon.announced.add(it.recorded());
+        } else if (effect instanceof Effect.PersistState it) {
+            while (!daemon.announced.isEmpty()) {
+                land(daemon);
+            }
+            persist(daemon.cluster, it.recorded());
+        }
+        done(daemon, null);
+    }
+
+    /** Writes the oldest announced state. */
+    static void land(SimDaemon daemon) {
+        persist(daemon.cluster, daemon.announced.remove());
     }
 
     /** A rewind needs the end without the stop's own batches. Other stops get the log end, so that only the machine protects I7. */
@@ -279,6 +295,7 @@ final class SimEffects {
         Effect effect = Objects.requireNonNull(daemon.effects.peek());
         EffectId id = effect.id();
         if (daemon.tries == 0) {
+            Invariants.stopAppends(cluster, id.generation());
             Failure refused = effect instanceof Effect.AbortOpen it
                     ? bridge.abortOpen(id.generation(), it.commits())
                     : bridge.mark(id.generation());

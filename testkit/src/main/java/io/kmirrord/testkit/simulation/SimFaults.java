@@ -42,12 +42,14 @@ final class SimFaults {
         simulation.leadershipChanged(cluster);
     }
 
-    /** An effect fails before it is done, or its answer is lost after. */
+    /** An effect fails before it is done, or its answer is lost after. An announced state is lost. */
     private void effectFails(SimDaemon daemon, boolean before) {
+        daemon.announced.poll();
         Effect effect = daemon.effects.peek();
         if (daemon.asleep
                 || effect == null
                 || effect instanceof Effect.PersistState
+                || effect instanceof Effect.AnnounceState
                 || effect instanceof Effect.StopFetcher
                 || effect instanceof Effect.ReportFailure
                 || effect instanceof Effect.ReportGap

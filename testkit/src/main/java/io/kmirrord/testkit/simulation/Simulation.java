@@ -17,6 +17,9 @@ import java.util.Objects;
 public final class Simulation {
     private static final CutLimits LIMITS = new CutLimits(12, Long.MAX_VALUE);
     static final long SHRINK_DELAY_MS = 20_000;
+    /** An announced state can land in one of so many turns of its daemon, so that the next effects usually overtake it. */
+    private static final int SLOW_WRITER = 5;
+
     private static final RetryPolicy RETRY = new RetryPolicy(200, 1_000, 4, 0.2);
 
     private final SimOptions options;
@@ -155,6 +158,9 @@ public final class Simulation {
         }
         if (!daemon.inbox.isEmpty()) {
             choices.add(() -> take(daemon, daemon.inbox.remove(choice / 7 % daemon.inbox.size())));
+        }
+        if (!daemon.announced.isEmpty() && choice % SLOW_WRITER == 0) {
+            choices.add(() -> SimEffects.land(daemon));
         }
         if (daemon.watch) {
             choices.add(() -> watch(daemon));
