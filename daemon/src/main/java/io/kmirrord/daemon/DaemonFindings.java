@@ -79,7 +79,8 @@ final class DaemonFindings {
                                 status.source(nowMs),
                                 PartitionEvidence.Local.withoutReplicas(status.localEnd(), differences),
                                 status.lagMs(),
-                                status.sourceAwaySinceMs() >= 0));
+                                status.sourceAwaySinceMs() >= 0,
+                                status.yielding()));
             }
         }
         Map<String, Evidence> evidence = new HashMap<>();

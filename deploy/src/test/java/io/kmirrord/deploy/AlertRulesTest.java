@@ -38,8 +38,13 @@ final class AlertRulesTest {
     @Test
     void everyFindingFiresAnAlert() throws IOException {
         // The operator sets the threshold of the lag, and a node that does not work cannot report findings.
+        // YIELDING only explains LAGGING, and never appears without it.
         EnumSet<FindingCode> measuredDirectly = EnumSet.of(
-                FindingCode.LAGGING, FindingCode.PAUSED, FindingCode.DAEMON_DOWN, FindingCode.BRIDGE_NOT_LINKED);
+                FindingCode.LAGGING,
+                FindingCode.YIELDING,
+                FindingCode.PAUSED,
+                FindingCode.DAEMON_DOWN,
+                FindingCode.BRIDGE_NOT_LINKED);
 
         assertThat(found("kmirrord_findings\\{code=~?\"([A-Z_|]+)", RULES).stream()
                         .flatMap(codes -> Stream.of(codes.split("\\|", -1)))

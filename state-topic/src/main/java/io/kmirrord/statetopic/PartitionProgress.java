@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.PartitionId;
  * @param note what else there is to say; empty if nothing
  * @param atMs wall clock of the daemon
  * @param snapshot whether its daemon repeats it every few seconds; daemons of earlier releases write only changes
+ * @param yielding whether yielding to the destination's producers slows its replication down; false from earlier releases
  * @param confirmation of {@code sourceEnd}; stays the last component, because 0.2.0 finds the end of a record by it
  */
 public record PartitionProgress(
@@ -35,6 +36,7 @@ public record PartitionProgress(
         long atMs,
         boolean snapshot,
         Activity activity,
+        boolean yielding,
         Confirmation confirmation) {
 
     /**
@@ -80,6 +82,7 @@ public record PartitionProgress(
                 atMs,
                 false,
                 Activity.UNKNOWN,
+                false,
                 confirmation);
     }
 
@@ -139,6 +142,7 @@ public record PartitionProgress(
                 atMs,
                 repeated,
                 measured,
+                yielding,
                 confirmation);
     }
 
@@ -172,6 +176,7 @@ public record PartitionProgress(
                         atMs,
                         snapshot,
                         activity,
+                        yielding,
                         new Confirmation(
                                 before.confirmation.nodeId(),
                                 before.sourceEnd < 0 ? -1 : before.sourceEndAtMs(),

@@ -118,7 +118,8 @@ public record Observation(
                         minInSync.getOrDefault(desired.topic(), -1),
                         differences(desired, partition)),
                 report == null || report.lagMs() < 0 ? -1 : report.lagMs() + heartbeats.silentMs(leader),
-                report != null && report.sourceAwaySinceMs() >= 0);
+                report != null && report.sourceAwaySinceMs() >= 0,
+                report != null && report.yielding());
     }
 
     /** @param replicating whether the report is from the daemon that replicates the partition now */

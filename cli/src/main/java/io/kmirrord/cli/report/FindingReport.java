@@ -66,6 +66,7 @@ record FindingReport(
                 finding.ageMs() < 0
                         ? partitions + " not caught up yet"
                         : "replication lag " + Durations.text(finding.ageMs());
+            case YIELDING -> partitions + " slowed down by yielding to producers on the destination";
             case NO_RECOVERY_POINT ->
                 RecoverySearch.text(mirror.evidence(), RecoverySearch.FAILED)
                         .map(reason -> "no consistent recovery point (" + reason + ")")

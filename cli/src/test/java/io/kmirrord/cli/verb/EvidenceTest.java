@@ -123,6 +123,47 @@ final class EvidenceTest {
         assertThat(out("lag west")).contains("caught up").doesNotContain("may be higher");
     }
 
+    private void usersLag(boolean yielding) {
+        PartitionId id = new PartitionId("west", Samples.id("users"), 0);
+        Confirmation confirmation = new Confirmation(1, NOW_MS, true);
+        cluster.progress.put(
+                id,
+                new PartitionProgress(
+                        id,
+                        "users",
+                        0,
+                        0,
+                        900,
+                        100,
+                        100,
+                        300_000,
+                        -1,
+                        0,
+                        "",
+                        NOW_MS,
+                        true,
+                        Activity.UNKNOWN,
+                        yielding,
+                        confirmation));
+    }
+
+    @Test
+    void describeNamesYieldingAsTheCauseOfLagAndItsSetting() throws IOException {
+        usersLag(false);
+        assertThat(json("describe west").at("/mirrors/0/findings").findValuesAsText("code"))
+                .containsExactly("LAGGING");
+
+        usersLag(true);
+        JsonNode findings = json("describe west").at("/mirrors/0/findings");
+        assertThat(findings.findValuesAsText("code")).containsExactly("LAGGING", "YIELDING");
+        assertThat(findings.at("/1/scope")).extracting(JsonNode::asText).containsExactly("users-0");
+        assertThat(findings.at("/1/remedy").asText()).contains("fetch.yields.to.clients=false");
+        assertThat(out("describe west"))
+                .contains(
+                        findings.at("/1/text").asText(),
+                        findings.at("/1/remedy").asText());
+    }
+
     @Test
     void aSnapshotIsEvidenceOnlyForItsOwnTime() throws IOException {
         PartitionId users = new PartitionId("west", Samples.id("users"), 0);

@@ -24,6 +24,7 @@ public final class Allowance {
     private double savedBytes;
     private long savedNanos;
     private boolean paidLast;
+    private final YieldedTime yielded = new YieldedTime();
 
     /**
      * Records an end offset that the source has reported.
@@ -47,6 +48,11 @@ public final class Allowance {
         }
         double seconds = (double) Math.max(SECOND, nowNanos - fromNanos) / SECOND;
         bytesPerSecond = FACTOR * bytesPerOffset * (endOffset - fromOffset) / seconds;
+    }
+
+    /** Returns the time that the partition's fetches have waited because this allowance did not cover them. */
+    public YieldedTime yielded() {
+        return yielded;
     }
 
     synchronized long bytesPerSecond() {

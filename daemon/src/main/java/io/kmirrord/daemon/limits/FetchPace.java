@@ -113,8 +113,9 @@ public final class FetchPace {
             mirrors.values().forEach(mirror -> mirror.review(now));
         }
         for (Optional<Fetch> next = next(now); next.isPresent(); next = next(now)) {
-            next.get().mirror.start(next.get());
+            next.get().mirror.start(next.get(), now);
         }
+        mirrors.values().forEach(mirror -> mirror.countYielding(now));
         if (!ticking && mirrors.values().stream().anyMatch(Mirror::isWaiting)) {
             ticking = true;
             timer.accept(this::tick, TICK);
@@ -170,6 +171,11 @@ public final class FetchPace {
         private final Queue<Fetch> yielding = new ArrayDeque<>();
 
         private final Limit limit;
+        /** The time in which only the limit for clients has held fetches back, up to {@link #countedNanos}. */
+        private long yieldedNanos;
+
+        private long countedNanos;
+        private boolean heldByClients;
 
         private Mirror(long now) {
             limit = new Limit(now);
@@ -193,11 +199,13 @@ public final class FetchPace {
          */
         public boolean turn(long bytes, boolean farBehind, Allowance allowance, Runnable go) {
             synchronized (FetchPace.this) {
-                boolean yields = farBehind && !allowance.pay(bytes, nanos.getAsLong());
+                long now = nanos.getAsLong();
+                boolean yields = farBehind && !allowance.pay(bytes, now);
                 if (smallest() == 0 && (!yields || clients.bytesPerSecond == 0)) {
                     spend(bytes, yields);
                     return true;
                 }
+                allowance.yielded().startWaiting(yieldedNanos(now));
                 (yields ? yielding : exempt).add(new Fetch(this, requested++, bytes, farBehind, allowance, go));
                 release();
                 return false;
@@ -239,10 +247,23 @@ public final class FetchPace {
             return !exempt.isEmpty() || !yielding.isEmpty();
         }
 
+        private long yieldedNanos(long now) {
+            return yieldedNanos + (heldByClients ? now - countedNanos : 0);
+        }
+
+        /** To be called when no further fetch may go. */
+        private void countYielding(long now) {
+            yieldedNanos = yieldedNanos(now);
+            countedNanos = now;
+            Fetch first = yielding.peek();
+            heldByClients = first != null && limit.allows(first, now) && all.allows(first, now);
+        }
+
         /** Exempts the waiting fetches that their allowances can pay for by now. */
         private void review(long now) {
             for (int left = yielding.size(); left > 0; left--) {
                 Fetch fetch = yielding.remove();
+                fetch.allowance.yielded().waitedUntil(yieldedNanos(now), now);
                 (fetch.allowance.pay(fetch.bytes, now) ? exempt : yielding).add(fetch);
             }
         }
@@ -256,9 +277,12 @@ public final class FetchPace {
         }
 
         /** @param fetch the first of one of the queues */
-        private void start(Fetch fetch) {
+        private void start(Fetch fetch, long now) {
             boolean yields = fetch.equals(yielding.peek());
             (yields ? yielding : exempt).remove();
+            if (yields) {
+                fetch.allowance.yielded().waitedUntil(yieldedNanos(now), now);
+            }
             spend(fetch.bytes, yields);
             fetch.go.run();
         }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param sourceAwaySinceMs wall clock of the source's last answer; -1 while it answers, and where the copy is final
  * @param lagMs age of the copy, see {@link io.kmirrord.daemon.replication.CopyAge}; -1 if not known, and where the copy is final
  * @param sourceConfirmedMs wall clock at which the source last confirmed the end offset in {@code progress}; -1 if it never did
+ * @param yielding whether yielding to the local broker's producers slows its replication down
  */
 public record ActorStatus(
         MirrorPartition partition,
@@ -34,7 +35,8 @@ public record ActorStatus(
         long appendedBytes,
         long sourceAwaySinceMs,
         long lagMs,
-        long sourceConfirmedMs) {
+        long sourceConfirmedMs,
+        boolean yielding) {
 
     /** A source that works confirms each end offset about once a second, or every few seconds for very many partitions. */
     private static final long CONFIRMED_MS = 20_000;

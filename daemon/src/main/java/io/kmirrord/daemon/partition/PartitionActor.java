@@ -424,6 +424,7 @@ final class PartitionActor {
                 present == null ? 0 : present.appendedBytes(),
                 source == null ? -1 : source.sourceAwaySinceMs(),
                 source == null ? -1 : age.lagMs(nowMs.getAsLong(), source.quietMs()),
-                age.answeredMs());
+                age.answeredMs(),
+                present != null && allowance.yielded().isSignificant(System.nanoTime()));
     }
 }

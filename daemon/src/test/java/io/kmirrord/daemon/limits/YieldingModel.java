@@ -34,6 +34,7 @@ final class YieldingModel {
     private long replicated;
     private long catchUpBytes;
     private boolean reachable = true;
+    private boolean yields = true;
 
     /** @param capacity bytes per second that the machine can replicate */
     YieldingModel(double capacity) {
@@ -68,6 +69,10 @@ final class YieldingModel {
         return some.stream().mapToDouble(one -> one.sourceEnd() - one.end).sum();
     }
 
+    void stopYielding() {
+        yields = false;
+    }
+
     void outage(int seconds) {
         reachable = false;
         run(seconds);
@@ -94,7 +99,8 @@ final class YieldingModel {
             double ms = 2 * Math.max(1, (replicated - before) / HARMLESS) * Math.exp(0.1 * random.nextGaussian());
             long bytes = pace.catchUpBytes() - catchUpBytes;
             catchUpBytes += bytes;
-            pace.limitCatchUp(throttle.next(1, REQUESTS_PER_SECOND, Math.round(REQUESTS_PER_SECOND * ms * ms), bytes));
+            long limit = throttle.next(1, REQUESTS_PER_SECOND, Math.round(REQUESTS_PER_SECOND * ms * ms), bytes);
+            pace.limitCatchUp(yields ? limit : 0);
             if (reachable) {
                 partitions.forEach(Partition::poll);
             }
@@ -129,6 +135,10 @@ final class YieldingModel {
 
         private long sourceEnd() {
             return (long) written.applyAsDouble(seconds());
+        }
+
+        boolean isYielding() {
+            return allowance.yielded().isSignificant(now);
         }
 
         private boolean lags() {

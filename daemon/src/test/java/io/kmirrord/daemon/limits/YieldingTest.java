@@ -93,9 +93,10 @@ final class YieldingTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 100})
     void aSourceThatIsFasterThanTheMachineIsNotThrottled(int count) {
-        model.add(count, 0, 400 * MB);
+        List<Partition> partitions = model.add(count, 0, 400 * MB);
         model.run(5);
         assertThat(model.run(130)).isGreaterThan(0.99 * CAPACITY);
+        assertThat(partitions).noneMatch(Partition::isYielding);
     }
 
     @ParameterizedTest
@@ -105,6 +106,55 @@ final class YieldingTest {
         model.run(2);
         assertThat(model.run(3)).isLessThan(10 * MB);
         assertThat(model.run(300)).isBetween(15 * MB, 30 * MB);
+    }
+
+    private void assertYielding(List<Partition> partitions, boolean expected) {
+        model.run(40);
+        for (int second = 0; second < 70; second++) {
+            model.run(1);
+            assertThat(partitions).as("after %d s", second).allMatch(one -> one.isYielding() == expected);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void yieldingIsNamedAsTheCauseUntilItIsTurnedOff(int count) {
+        List<Partition> partitions = model.add(count, OLD_DATA, WRITTEN);
+        assertYielding(partitions, true);
+        model.stopYielding();
+        model.run(7);
+        assertThat(partitions).noneMatch(Partition::isYielding);
+    }
+
+    @Test
+    void onlyThePartitionsThatWaitForProducersAreNamed() {
+        List<Partition> old = model.add(4, OLD_DATA, 0);
+        assertYielding(model.add(1, 0, WRITTEN), false);
+        assertThat(old).allMatch(Partition::isYielding);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void aLowerLimitOfTheOperatorIsNotBlamedOnYielding(int count) {
+        model.pace().of("m").limit((long) (10 * MB));
+        assertYielding(model.add(count, OLD_DATA, 0), false);
+    }
+
+    @Test
+    void aHigherLimitOfTheOperatorDoesNotHideYielding() {
+        model.pace().limitAll((long) (60 * MB));
+        assertYielding(model.add(4, OLD_DATA, 0), true);
+    }
+
+    @Test
+    void aSlowMachineIsNotBlamedOnYielding() {
+        YieldingModel slow = new YieldingModel(15 * MB);
+        List<Partition> partitions = slow.add(4, OLD_DATA, 0);
+        slow.run(40);
+        for (int second = 0; second < 130; second++) {
+            slow.run(1);
+            assertThat(partitions).noneMatch(Partition::isYielding);
+        }
     }
 
     @Test

@@ -32,6 +32,7 @@ record Checker(Flow flow) {
             "DAEMON_DOWN",
             "NOT_IN_DESIRED_STATE",
             "LAGGING",
+            "YIELDING",
             "NO_RECOVERY_POINT",
             "OLD_RECOVERY_POINT",
             "DISCOVERY_STALE",

@@ -3,6 +3,7 @@ package io.kmirrord.it.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Equality;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
@@ -10,10 +11,15 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.compare.Offsets;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -49,6 +55,48 @@ class LimitsIT {
                 .as("much more than the limit lets through")
                 .isFalse();
         return (copied(mirror) - first) * 1e9 / (System.nanoTime() - begun);
+    }
+
+    private static List<String> findings(MirrorFixture mirror) {
+        try {
+            return Console.at(mirror.destination(), "describe", mirror.mirror(), "-o", "json")
+                    .json()
+                    .at("/mirrors/0/findings")
+                    .findValuesAsText("code");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void describeNamesYieldingUntilItsSettingEndsTheLag() throws Exception {
+        MirrorFixture mirror = MirrorFixture.start(
+                CLUSTERS,
+                KafkaCluster.builder().brokers(1),
+                KafkaCluster.builder().brokers(1),
+                List.of(),
+                Map.of());
+        Records.create(mirror.source(), TOPIC, 1, 1);
+        DaemonFile file = DaemonFile.of(mirror);
+        try (SteadyProducer producer = new SteadyProducer(mirror.destination())) {
+            // The slow start alone takes more than 10 s for these 450 MB.
+            try (var writer = new KafkaProducer<>(
+                    mirror.source().client(), new ByteArraySerializer(), new ByteArraySerializer())) {
+                for (int i = 0; i < 4_500; i++) {
+                    var unused = writer.send(new ProducerRecord<>(TOPIC, new byte[100_000]));
+                }
+            }
+            mirror.startTopics(List.of(TOPIC));
+            assertThat(Poll.until(SOON, () -> findings(mirror).contains("YIELDING")))
+                    .isTrue();
+
+            file.with("fetch.yields.to.clients=false");
+            mirror.awaitMirrored(List.of(TOPIC));
+            assertThat(Poll.until(SOON, () -> !findings(mirror).contains("YIELDING")))
+                    .isTrue();
+            assertThat(producer.failures()).isZero();
+        }
+        new Equality(mirror).requireEqualReplicas(List.of(TOPIC));
     }
 
     @Test

@@ -126,7 +126,7 @@ class OtherProducersIT {
                 assertThat(Poll.until(COPIED, () -> copied(mirror, topic) > RECORDS / 50))
                         .isTrue();
                 measure(Phase.YIELDING, mirror, topic, producer);
-                file.with("");
+                file.with("fetch.yields.to.clients=false");
                 long slow = copied(mirror, topic);
                 assertThat(Poll.until(COPIED, () -> copied(mirror, topic) > Math.min(RECORDS - 1, slow + RECORDS / 10)))
                         .isTrue();

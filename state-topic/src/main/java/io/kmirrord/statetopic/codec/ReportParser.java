@@ -63,6 +63,7 @@ final class ReportParser {
         long sourceAwaySinceMs = -1;
         boolean snapshot = false;
         Activity activity = Activity.UNKNOWN;
+        boolean yielding = false;
         Confirmation confirmation = Confirmation.NONE;
 
         boolean skipped = false;
@@ -89,6 +90,7 @@ final class ReportParser {
                 case "atMs" -> atMs = json.getLongValue();
                 case "snapshot" -> snapshot = json.getBooleanValue();
                 case "activity" -> activity = activity();
+                case "yielding" -> yielding = json.getBooleanValue();
                 case "confirmation" -> confirmation = confirmation();
                 default -> json.skipChildren();
             }
@@ -110,6 +112,7 @@ final class ReportParser {
                         present(atMs, "atMs"),
                         snapshot,
                         activity,
+                        yielding,
                         confirmation);
     }
 

@@ -35,6 +35,7 @@ final class ProgressCodecTest {
                 5,
                 true,
                 new Activity(200, 0.5, -1, true),
+                true,
                 new PartitionProgress.Confirmation(3, 4, true));
     }
 
@@ -50,7 +51,7 @@ final class ProgressCodecTest {
                                 + "\"topicId\":\"01234567-89ab-cdef-0123-456789abcdef\",\"partition\":0},\"topic\":\"orders\",\"leaderEpoch\":3,"
                                 + "\"sourceLogStart\":1,\"sourceEnd\":90,\"localEnd\":80,\"localHighWatermark\":70,\"lagMs\":1500,\"sourceAwaySinceMs\":77,"
                                 + "\"bytesAppended\":4096,\"note\":\"ö\",\"atMs\":5,\"snapshot\":true,"
-                                + "\"activity\":{\"written\":200.0,\"copied\":0.5,\"recordBytes\":-1.0,\"grew\":true},\"confirmation\":{\"nodeId\":3,\"atMs\":4,\"current\":true}}]}");
+                                + "\"activity\":{\"written\":200.0,\"copied\":0.5,\"recordBytes\":-1.0,\"grew\":true},\"yielding\":true,\"confirmation\":{\"nodeId\":3,\"atMs\":4,\"current\":true}}]}");
     }
 
     @Test
@@ -67,6 +68,14 @@ final class ProgressCodecTest {
                         .get(0)
                         .confirmation())
                 .isEqualTo(PartitionProgress.Confirmation.NONE);
+    }
+
+    @Test
+    void aReportOfAnEarlierReleaseIsNotYielding() throws IOException {
+        String record = new String(codec.encode(3, List.of(progress(0)), 1_000).get(0), StandardCharsets.UTF_8);
+        assertThat(codec.decode(bytes(record.replace("\"yielding\":true,", ""))))
+                .singleElement()
+                .returns(false, PartitionProgress::yielding);
     }
 
     @Test

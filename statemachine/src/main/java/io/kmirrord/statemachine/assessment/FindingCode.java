@@ -15,6 +15,10 @@ public enum FindingCode {
     DRILL_RUNNING(Health.WARNING, "when the drill is over, run `mirrorctl end-drill %s`"),
     PAUSED(Health.WARNING, "to continue replication, run `mirrorctl resume %s`"),
     LAGGING(Health.WARNING, "run `mirrorctl lag %s` for the trend"),
+    YIELDING(
+            Health.WARNING,
+            "to catch up at full speed, at the cost of produce latency on the destination, set"
+                    + " fetch.yields.to.clients=false in the daemons' files; no restart is needed"),
     NO_RECOVERY_POINT(
             Health.WARNING, "run `mirrorctl plan failover %s --consistent` for the current reason and its remedies"),
     OLD_RECOVERY_POINT(

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param recorded its state in the desired generation, null if it has none yet
  * @param lagMs time since it was last caught up, -1 if unknown
  * @param sourceUnreachable whether its daemon gets no response from the source
+ * @param yielding whether its daemon reports that yielding to the destination's producers slows it down
  */
 public record PartitionEvidence(
         String topic,
@@ -22,9 +23,23 @@ public record PartitionEvidence(
         SourceEnd source,
         Local local,
         long lagMs,
-        boolean sourceUnreachable) {
+        boolean sourceUnreachable,
+        boolean yielding) {
 
     public static final int WHOLE_TOPIC = -1;
+
+    /** Creates the evidence about a partition that is not known to yield. */
+    public PartitionEvidence(
+            String topic,
+            int partition,
+            Desired desired,
+            @Nullable Recorded recorded,
+            SourceEnd source,
+            Local local,
+            long lagMs,
+            boolean sourceUnreachable) {
+        this(topic, partition, desired, recorded, source, local, lagMs, sourceUnreachable, false);
+    }
 
     /**
      * The partition on the destination.
@@ -82,6 +97,7 @@ public record PartitionEvidence(
                 onSource,
                 local.endingAt(destinationEnd),
                 lagMs,
-                sourceUnreachable);
+                sourceUnreachable,
+                yielding);
     }
 }

@@ -64,6 +64,7 @@ final class PartitionFindings {
                     lagging.stream().mapToLong(PartitionEvidence::lagMs).max().orElse(-1);
             findings.add(new Finding(FindingCode.LAGGING, "", lagging.size(), names(lagging), mostMs));
         }
+        add(findings, FindingCode.YIELDING, lagging, PartitionFindings::isYielding);
         return findings;
     }
 
@@ -81,6 +82,14 @@ final class PartitionFindings {
     /** A partition that has never caught up has no lag in time, however much is missing. */
     private static boolean isLagging(PartitionEvidence partition) {
         return partition.lagMs() < 0 ? Loss.lag(partition).lowerBound() > 0 : partition.lagMs() >= LAGGING_MS;
+    }
+
+    /** The last report of a daemon that has stopped replicating the partition does not explain the present lag. */
+    private static boolean isYielding(PartitionEvidence partition) {
+        return partition.yielding()
+                && partition.desired() == Desired.MIRRORING
+                && isAsDesired(partition)
+                && partition.source().isCurrent();
     }
 
     private static void add(

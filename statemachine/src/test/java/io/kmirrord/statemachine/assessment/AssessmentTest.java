@@ -93,6 +93,38 @@ final class AssessmentTest {
         assertFinds(evidence(with(Samples.local(50), -1, false)), Health.WARNING, FindingCode.LAGGING);
     }
 
+    private static Evidence yielding(StateName state, SourceEnd source, long lagMs) {
+        return evidence(new PartitionEvidence(
+                "orders",
+                0,
+                Desired.valueOf(state.name()),
+                recorded(state),
+                source,
+                Samples.local(50),
+                lagMs,
+                false,
+                true));
+    }
+
+    @Test
+    void yieldingIsAFindingOnlyWhereItExplainsThePresentLag() {
+        assertFinds(yielding(StateName.MIRRORING, CONFIRMED, 59_000), Health.HEALTHY);
+        for (long lagMs : new long[] {60_000, -1}) {
+            assertFinds(
+                    yielding(StateName.MIRRORING, CONFIRMED, lagMs),
+                    Health.WARNING,
+                    FindingCode.LAGGING,
+                    FindingCode.YIELDING);
+        }
+        assertFinds(
+                yielding(StateName.PAUSED, CONFIRMED, 60_000), Health.WARNING, FindingCode.PAUSED, FindingCode.LAGGING);
+        assertFinds(
+                yielding(StateName.MIRRORING, source(100, Basis.UNCONFIRMED), 60_000),
+                Health.WARNING,
+                FindingCode.LAGGING,
+                FindingCode.LAG_UNKNOWN);
+    }
+
     @Test
     void failedPartitionsAreDistinguishedFromALostSource() {
         assertFinds(evidence(failed(FailureCode.GAP)), Health.CRITICAL, FindingCode.PARTITION_FAILED);

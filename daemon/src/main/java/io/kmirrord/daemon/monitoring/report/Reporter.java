@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.Quantity;
+import io.kmirrord.statetopic.Activity;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressWriter;
 import java.time.Duration;
@@ -109,6 +110,9 @@ public final class Reporter {
                 status.appendedBytes(),
                 still,
                 nowMs,
+                false,
+                Activity.UNKNOWN,
+                status.yielding(),
                 new PartitionProgress.Confirmation(
                         nodeId, status.sourceConfirmedMs(), status.source(nowMs).isCurrent()));
     }

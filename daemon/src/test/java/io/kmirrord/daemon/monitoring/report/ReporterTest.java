@@ -62,7 +62,8 @@ final class ReporterTest {
                 0,
                 1,
                 -1,
-                -1);
+                -1,
+                false);
         new Reporter(
                         queue,
                         () -> CompletableFuture.completedFuture(List.of(restarted)),
@@ -81,6 +82,10 @@ final class ReporterTest {
     }
 
     private static ActorStatus caughtUp(long confirmedMs) {
+        return status(confirmedMs, false);
+    }
+
+    private static ActorStatus status(long confirmedMs, boolean yielding) {
         Progress progress = new Progress(new LogEnd(1, 0, 100, 100, 0), List.of(), 0, true, 100, 0, false, 0);
         return new ActorStatus(
                 new MirrorPartition(ORDERS, "orders"),
@@ -91,7 +96,8 @@ final class ReporterTest {
                 0,
                 -1,
                 0,
-                confirmedMs);
+                confirmedMs,
+                yielding);
     }
 
     private void report(Supplier<ActorStatus> status) {
@@ -106,6 +112,12 @@ final class ReporterTest {
 
     private PartitionProgress next() throws InterruptedException {
         return Objects.requireNonNull(written.poll(30, TimeUnit.SECONDS), "no report");
+    }
+
+    @Test
+    void yieldingIsReported() throws Exception {
+        report(() -> status(System.currentTimeMillis(), true));
+        assertThat(next().yielding()).isTrue();
     }
 
     @Test

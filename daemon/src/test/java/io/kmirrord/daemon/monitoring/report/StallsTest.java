@@ -40,7 +40,7 @@ final class StallsTest {
                         new Event.LeadershipGained(3, desired, settings, null, null),
                         new Now(0, 0))
                 .next();
-        return new ActorStatus(new MirrorPartition(id, "orders"), state, null, null, "PutFence", 0, -1, -1, -1);
+        return new ActorStatus(new MirrorPartition(id, "orders"), state, null, null, "PutFence", 0, -1, -1, -1, false);
     }
 
     private static List<ActorStatus> preparing(int from, int to) {
