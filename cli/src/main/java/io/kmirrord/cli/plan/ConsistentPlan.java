@@ -107,7 +107,6 @@ public record ConsistentPlan(String mirror, TopicPatterns patterns, TopicPattern
                 patterns.isEmpty() && excludes.isEmpty() ? OpenRequests.withdrawn(view, mirror) : List.of();
         records.addAll(withdrawn);
         records.add(new StateRecord(key, message(false, expiresMs)));
-        records.addAll(OpenRequests.forgotten(view, mirror, stamp.nowMs()));
         List<String> steps = withdrawn.isEmpty()
                 ? List.of()
                 : List.of("withdraw " + Plural.of(withdrawn.size(), "pending start request"));

@@ -7,13 +7,9 @@ import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
-/** Requests to mirror coordinators, which only commands write and only commands remove. Pure. */
+/** Withdraws requests to mirror coordinators. Pure. */
 final class OpenRequests {
-    /** Long enough for the command that asked to read the outcome. */
-    private static final long KEPT_MS = 3_600_000;
-
     private OpenRequests() {}
 
     /**
@@ -25,30 +21,6 @@ final class OpenRequests {
                 .filter(entry -> entry.getValue() instanceof DaemonRequest.StartRequest)
                 .map(Map.Entry::getKey)
                 .map(OpenRequests::tombstone)
-                .toList();
-    }
-
-    /** Returns tombstones of those whose command did not stay to remove them; of a comparison or check what came of it goes, too. */
-    static List<StateRecord> forgotten(StateView view, String mirror, long nowMs) {
-        var outcomes = view.outcomes(mirror);
-        return view.doneRequests(mirror).stream()
-                .filter(key -> view.get(key).stream()
-                        .anyMatch(value -> value instanceof DaemonRequest.TopicStart
-                                || value instanceof DaemonRequest.CoordinatorRequest
-                                || value instanceof DaemonRequest.CheckRequest))
-                .filter(key -> {
-                    var outcome = outcomes.get(new RecordKey.RequestOutcome(mirror, key.requestId()));
-                    return outcome != null && outcome.atMs() < nowMs - KEPT_MS;
-                })
-                .flatMap(key -> view.get(key).stream()
-                                .anyMatch(value -> value instanceof DaemonRequest.DiffRequest
-                                        || value instanceof DaemonRequest.SurveyRequest
-                                        || value instanceof DaemonRequest.CheckRequest)
-                        // The request first, or it would be open again.
-                        ? Stream.of(
-                                tombstone(key),
-                                new StateRecord(new RecordKey.RequestOutcome(mirror, key.requestId()), null))
-                        : Stream.of(tombstone(key)))
                 .toList();
     }
 

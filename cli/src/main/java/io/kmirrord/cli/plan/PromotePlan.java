@@ -4,12 +4,9 @@ package io.kmirrord.cli.plan;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -41,22 +38,8 @@ public record PromotePlan(String mirror, TopicPatterns patterns, Duration quiet)
                 && !MirrorSnapshot.definition(view, mirror).started().isEmpty();
     }
 
-    /**
-     * Returns the operation and the request that precede the stop.
-     *
-     * @param expiresMs until when the coordinator may wait, wall clock
-     */
-    public List<StateRecord> beforeStop(StateView view, Stamp stamp, RecordKey.Request key, long expiresMs) {
-        List<StateRecord> records = new ArrayList<>();
-        records.add(stamp.operation(mirror, DesiredStateVerb.PROMOTE.toString(), topics(view, Long.MAX_VALUE)));
-        records.add(request(key, DaemonRequest.PromotionCheck.BEFORE_STOP, expiresMs));
-        records.addAll(OpenRequests.forgotten(view, mirror, stamp.nowMs()));
-        return records;
-    }
-
     /** Returns a request; the parameters are those of {@link DaemonRequest.PromotionCheck}. */
-    public StateRecord request(RecordKey.Request key, long stoppedMs, long expiresMs) {
-        return new StateRecord(
-                key, new DaemonRequest.PromotionCheck(patterns.texts(), quiet.toMillis(), stoppedMs, expiresMs));
+    public DaemonRequest request(long stoppedMs, long expiresMs) {
+        return new DaemonRequest.PromotionCheck(patterns.texts(), quiet.toMillis(), stoppedMs, expiresMs);
     }
 }

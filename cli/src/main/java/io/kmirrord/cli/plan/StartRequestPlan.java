@@ -111,7 +111,6 @@ public record StartRequestPlan(
                 steps.add("replace destination topics of the same names that were never written to");
             }
         }
-        writes.addAll(OpenRequests.forgotten(view, mirror, stamp.nowMs()));
         writes.add(0, stamp.operation(mirror, "start", includes.texts()));
         return new Decision(new Plan(steps, writes, goals, List.of()), request, generation);
     }

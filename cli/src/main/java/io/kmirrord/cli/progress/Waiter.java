@@ -9,13 +9,10 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Goal;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -52,17 +49,6 @@ public final class Waiter {
         this.awaitsLeaders = awaitsLeaders;
         this.progress = progress;
         this.goesOn = goesOn;
-    }
-
-    /** Waits for what came of a request; empty if the time ended before. */
-    public Optional<RecordValue.Outcome> outcome(RecordKey.Request request) {
-        var key = new RecordKey.RequestOutcome(request.mirror(), request.requestId());
-        return until(
-                () -> destination
-                        .read(view -> view.get(key))
-                        .filter(RecordValue.Outcome.class::isInstance)
-                        .map(RecordValue.Outcome.class::cast),
-                Optional::isPresent);
     }
 
     /** Waits for partitions to arrive; returns how far they got when all had ended, or the time. */

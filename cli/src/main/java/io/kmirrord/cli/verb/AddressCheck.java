@@ -5,7 +5,6 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.Plan;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -42,13 +41,7 @@ record AddressCheck(ClusterVerb verb) {
             return;
         }
         if (destination.read(AddressCheck::wasJustCreated)) {
-            new Waiter(
-                            destination,
-                            verb.context().clock(),
-                            FIRST_HEARTBEAT,
-                            true,
-                            verb.progress(""),
-                            "nothing was changed")
+            verb.waiter(destination, FIRST_HEARTBEAT, "nothing was changed")
                     .until(() -> destination.read(StateView::heartbeats), heard -> !heard.isEmpty());
         }
         Heartbeats heartbeats = verb.heartbeats(destination);

@@ -8,10 +8,12 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.cli.io.VersionProvider;
 import io.kmirrord.cli.progress.ProgressLines;
+import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -130,6 +132,15 @@ abstract class ClusterVerb implements Callable<Integer> {
     final ProgressLines progress(String prefix) {
         return new ProgressLines(
                 line -> note(prefix + line), context().console().isTerminal(), System::nanoTime);
+    }
+
+    /**
+     * Starts a wait.
+     *
+     * @param interrupted said if the operator interrupts it
+     */
+    final Waiter waiter(Destination destination, Duration timeout, String interrupted) {
+        return new Waiter(destination, context().clock(), timeout, true, progress(""), interrupted);
     }
 
     /** Prints a result; returns its exit code. */

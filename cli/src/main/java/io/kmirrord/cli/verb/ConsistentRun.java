@@ -57,19 +57,19 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
         Stamp stamp = verb.context().stamp();
         RecordKey.Request key = new RecordKey.Request(mirror(), stamp.operationId());
         // The confirmation may have taken long: the coordinator's time starts now.
-        long expiresMs = verb.daemonsNowMs(destination) + timeout.toMillis();
+        long expiresMs = requests().expiresMs();
         Plan request = destination.readToEnd(view -> plan.request(view, stamp, key, expiresMs, drill));
         Change change = new Change(verb, options, VERB, mirror(), stamp);
         Waiter waiter = change.waiter(destination, "the failover may still start or be running; " + again());
         destination.write(request.records());
         verb.note(VERB + " " + mirror() + ": waiting for the mirror's coordinator");
-        Outcome outcome = waiter.outcome(key).orElseThrow(() -> timedOut(change, unanswered(expiresMs)));
-        remove(List.of(key));
+        Outcome outcome = requests().await(waiter, key).orElseThrow(() -> timedOut(change, unanswered(expiresMs)));
         if (!outcome.done() && !has(outcome, ConsistentFailover.ABANDONED)) {
             if (drill && has(outcome, ConsistentFailover.NO_RECOVERY_POINT)) {
-                remove(DrillMarks.removed(mirror(), selection.running()).stream()
-                        .map(StateRecord::key)
-                        .toList());
+                requests()
+                        .remove(DrillMarks.removed(mirror(), selection.running()).stream()
+                                .map(StateRecord::key)
+                                .toList());
             }
             throw notDone(change, request, outcome, selection);
         }
@@ -136,14 +136,13 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
     }
 
     private RecoveryPointReport preview(Selection selection) {
-        RecordKey.Request key =
-                new RecordKey.Request(mirror(), verb.context().stamp().operationId());
-        long expiresMs = verb.daemonsNowMs(destination) + timeout.toMillis();
-        destination.write(List.of(new StateRecord(key, plan.message(true, expiresMs))));
-        Optional<Outcome> response = waiter(timeout).outcome(key);
-        // The request first, or it would be open again.
-        remove(List.of(key, new RecordKey.RequestOutcome(mirror(), key.requestId())));
-        Outcome outcome = response.orElseThrow(() -> CliError.NO_PREVIEW.with(mirror(), silence()));
+        Outcome outcome = requests()
+                .call(
+                        expiresMs -> plan.message(true, expiresMs),
+                        Requests.Cleanup.OUTCOME,
+                        "nothing was changed",
+                        (key, response) -> response)
+                .orElseThrow(() -> CliError.NO_PREVIEW.with(mirror(), silence()));
         if (has(outcome, ConsistentFailover.UNFINISHED)) {
             throw unfinished(outcome);
         }
@@ -245,14 +244,8 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
         }
     }
 
-    /** A failed cleanup must not hide the result. A later command removes what is left. */
-    private void remove(List<RecordKey> keys) {
-        try {
-            destination.write(
-                    keys.stream().map(key -> new StateRecord(key, null)).toList());
-        } catch (CliException e) {
-            verb.note("warning: failed to remove the request from the state topic: " + e.detail());
-        }
+    private Requests requests() {
+        return new Requests(verb, destination, mirror(), timeout, true);
     }
 
     private CliException timedOut(Change change, CliException failure) {
@@ -314,7 +307,7 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
     }
 
     private Waiter waiter(Duration wait) {
-        return new Waiter(destination, verb.context().clock(), wait, true, verb.progress(""), "nothing was changed");
+        return verb.waiter(destination, wait, "nothing was changed");
     }
 
     private static boolean has(Outcome outcome, String code) {

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.plan.DiffPlan;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.DiffReport;
 import io.kmirrord.statemachine.codec.DiffCodec;
 import io.kmirrord.statemachine.diff.Subject;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
 import java.util.EnumSet;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -49,18 +48,18 @@ final class DiffCommand extends MirrorVerb {
     int run() {
         var stamp = context().stamp();
         var wait = Durations.parse(timeout);
-        var subjects = List.copyOf(EnumSet.copyOf(only));
+        var subjects = EnumSet.copyOf(only).stream().map(Subject::toString).toList();
         var patterns = topics.patterns();
         try (var destination = open(false)) {
-            var plan = new DiffPlan(mirror, patterns, subjects, daemonsNowMs(destination) + wait.toMillis());
-            var decision = destination.readToEnd(view -> plan.decide(view, stamp));
-            destination.write(decision.records());
-            var waiter = new Waiter(destination, context().clock(), wait, true, progress(""), "nothing was changed");
-            var outcome = new CoordinatorAnswer(this, VERB, message -> List.of(), wait)
-                    .await(destination, waiter, decision.request(), plan.expiresMs());
+            Requests requests = new Requests(this, destination, mirror, wait);
+            long expiresMs = requests.expiresMs();
+            var unused = destination.readToEnd(view -> MirrorSnapshot.definition(view, mirror));
+            RecordKey.Request key = requests.send(
+                    stamp.operationId(), new DaemonRequest.DiffRequest(patterns.texts(), subjects, expiresMs));
+            var outcome = requests.require(
+                    VERB, waiter(destination, wait, "nothing was changed"), key, expiresMs, message -> List.of());
             // As large as a record may be, and of no use to anybody else.
-            destination.write(List.of(new StateRecord(
-                    new RecordKey.RequestOutcome(mirror, decision.request().requestId()), null)));
+            requests.remove(List.of(new RecordKey.RequestOutcome(mirror, key.requestId())));
             if (!outcome.done()) {
                 throw refusal(outcome);
             }

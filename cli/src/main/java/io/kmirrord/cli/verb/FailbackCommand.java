@@ -5,7 +5,6 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.Texts;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +89,7 @@ final class FailbackCommand extends MirrorVerb {
         Set<String> topics = plan.divergence().truncated().stream()
                 .map(TopicPartition::topic)
                 .collect(Collectors.toSet());
-        new Waiter(returned, context().clock(), change.timeout(), true, progress(""), "no topic was changed")
+        waiter(returned, change.timeout(), "no topic was changed")
                 .until(() -> cluster.look(lookup -> lookup.liveGroups(topics)), Optional.of(Set.of())::equals);
     }
 }

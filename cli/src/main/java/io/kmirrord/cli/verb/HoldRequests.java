@@ -10,15 +10,11 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -101,8 +97,7 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
     void createState(Duration timeout) {
         Duration limit = timeout.compareTo(FIRST_HEARTBEAT) < 0 ? timeout : FIRST_HEARTBEAT;
         try {
-            source.change(state -> new Waiter(
-                            state, verb.context().clock(), limit, true, verb.progress(""), "no topic was fenced")
+            source.change(state -> verb.waiter(state, limit, "no topic was fenced")
                     .until(() -> problem(state, Quorum.ALL), Optional::isEmpty));
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.PERMISSION) {
@@ -142,14 +137,15 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
      */
     Collection<RecordValue.Outcome> put(Write write, Quorum quorum, Duration timeout, String interrupted) {
         return source.change(state -> {
-            Waiter waiter = new Waiter(state, verb.context().clock(), timeout, true, verb.progress(""), interrupted);
-            long expiresMs = verb.daemonsNowMs(state) + timeout.toMillis();
+            Waiter waiter = verb.waiter(state, timeout, interrupted);
+            Requests requests = new Requests(verb, state, verb.mirror, timeout);
+            long expiresMs = requests.expiresMs();
             IntFunction<DaemonRequest> request = node -> new DaemonRequest.HoldRequest(
                     node, write.topicIds(), write.hold().toText(), write.moved(), write.force(), expiresMs);
             Map<Integer, RecordValue.Outcome> responses = new TreeMap<>();
             Set<Integer> nodes = state.brokers();
             do {
-                responses.putAll(exchange(state, waiter, nodes, request, quorum));
+                responses.putAll(exchange(requests, waiter, nodes, request, quorum));
                 // A broker that has started meanwhile may lead a partition by now.
                 nodes = new TreeSet<>(quorum == Quorum.ALL ? state.brokers() : Set.of());
                 nodes.removeAll(responses.keySet());
@@ -159,33 +155,18 @@ record HoldRequests(MirrorVerb verb, PairedCluster source) {
     }
 
     private Map<Integer, RecordValue.Outcome> exchange(
-            Destination state, Waiter waiter, Set<Integer> nodes, IntFunction<DaemonRequest> request, Quorum quorum) {
-        String id = verb.context().stamp().operationId();
-        Map<Integer, RecordKey.Request> keys = new TreeMap<>();
-        nodes.forEach(node -> keys.put(node, new RecordKey.Request(verb.mirror, id + "." + node)));
-        state.write(nodes.stream()
-                .map(node -> new StateRecord(Objects.requireNonNull(keys.get(node)), request.apply(node)))
-                .toList());
-        Map<Integer, RecordValue.Outcome> responses = waiter.until(
-                () -> state.read(view -> responses(view, keys)),
-                found -> found.size() == nodes.size()
-                        || found.values().stream().anyMatch(one -> one.done() == (quorum == Quorum.ANY)));
-        // The coordinator removes the outcomes of requests that are gone.
-        state.write(
-                keys.values().stream().map(key -> new StateRecord(key, null)).toList());
+            Requests requests, Waiter waiter, Set<Integer> nodes, IntFunction<DaemonRequest> request, Quorum quorum) {
+        Map<Integer, RecordValue.Outcome> responses = requests.await(
+                waiter,
+                requests.send(verb.context().stamp().operationId(), nodes, request),
+                outcome -> outcome.done() == (quorum == Quorum.ANY),
+                Requests.Cleanup.REQUEST);
         Map<Integer, RecordValue.Outcome> done = new TreeMap<>(responses);
         done.values().removeIf(outcome -> !outcome.done());
         if (done.isEmpty() || (quorum == Quorum.ALL && done.size() < nodes.size())) {
             throw new FailedException(failure(nodes, responses));
         }
         return done;
-    }
-
-    private static Map<Integer, RecordValue.Outcome> responses(StateView view, Map<Integer, RecordKey.Request> keys) {
-        Map<Integer, RecordValue.Outcome> found = new TreeMap<>();
-        keys.forEach((node, key) -> view.get(new RecordKey.RequestOutcome(key.mirror(), key.requestId()))
-                .ifPresent(outcome -> found.put(node, (RecordValue.Outcome) outcome)));
-        return found;
     }
 
     private String failure(Set<Integer> nodes, Map<Integer, RecordValue.Outcome> responses) {

@@ -6,20 +6,17 @@ import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Reads live source offsets through the mirror's coordinator, because mirrorctl cannot reach the source. For one thread. */
 record LiveSource(MirrorVerb verb) {
@@ -61,20 +58,16 @@ record LiveSource(MirrorVerb verb) {
     }
 
     private SurveyResult request(Destination destination, TopicPatterns patterns, Duration timeout) {
-        RecordKey.Request key =
-                new RecordKey.Request(verb.mirror, verb.context().stamp().operationId());
-        long expiresMs = verb.daemonsNowMs(destination) + timeout.toMillis();
-        destination.write(List.of(new StateRecord(key, new DaemonRequest.SurveyRequest(patterns.texts(), expiresMs))));
-        Waiter waiter = new Waiter(
-                destination, verb.context().clock(), timeout, true, verb.progress(""), "nothing was changed");
-        SurveyResult result = waiter.outcome(key)
-                .map(outcome -> destination.read(view -> result(view, key, outcome)))
+        return new Requests(verb, destination, verb.mirror, timeout)
+                .call(
+                        expiresMs -> new DaemonRequest.SurveyRequest(patterns.texts(), expiresMs),
+                        Requests.Cleanup.PARTS,
+                        "nothing was changed",
+                        (key, outcome) -> destination.read(view -> result(view, key, outcome)))
                 .orElseGet(() -> new SurveyResult.Unavailable(
                         SurveyResult.Cause.NO_RESPONSE,
                         "the mirror's coordinator did not report the source's offsets within "
                                 + Durations.text(timeout.toMillis())));
-        destination.write(destination.read(view -> tombstones(view, key)));
-        return result;
     }
 
     private static SurveyResult result(StateView view, RecordKey.Request key, RecordValue.Outcome outcome) {
@@ -94,16 +87,5 @@ record LiveSource(MirrorVerb verb) {
             return new SurveyResult.Unavailable(
                     SurveyResult.Cause.NO_RESPONSE, "the coordinator's response cannot be read: " + e.getMessage());
         }
-    }
-
-    /** The request is removed first, or it would be open again. */
-    private static List<StateRecord> tombstones(StateView view, RecordKey.Request key) {
-        return Stream.<RecordKey>concat(
-                        Stream.of(key),
-                        view.outcomes(key.mirror()).keySet().stream()
-                                .filter(outcome ->
-                                        OutcomeParts.whole(outcome.requestId()).equals(key.requestId())))
-                .map(one -> new StateRecord(one, null))
-                .toList();
     }
 }

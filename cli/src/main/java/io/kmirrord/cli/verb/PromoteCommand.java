@@ -10,7 +10,6 @@ import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
@@ -117,13 +116,15 @@ final class PromoteCommand extends MirrorVerb {
     /** Returns once the destination has everything, with the highest generation of the topics that were compared. */
     private long catchUp(Destination destination, PromotePlan plan, Stamp stamp, Duration wait) {
         Change carried = new Change(this, change, VERB, mirror, stamp);
-        RecordKey.Request key = new RecordKey.Request(mirror, stamp.operationId());
+        Requests requests = new Requests(this, destination, mirror, wait);
         // The confirmation may have taken long: the coordinator's time starts now.
-        long expiresMs = daemonsNowMs(destination) + wait.toMillis();
-        destination.write(destination.readToEnd(view -> plan.beforeStop(view, stamp, key, expiresMs)));
-        RecordValue.Outcome outcome = new CoordinatorAnswer(
-                        this, VERB, message -> List.of(carried.notDone(message)), wait)
-                .await(destination, waiter(destination, wait, GOES_ON), key, expiresMs);
+        long expiresMs = requests.expiresMs();
+        RecordKey.Request key = requests.send(
+                stamp.operationId(),
+                plan.request(PromotionCheck.BEFORE_STOP, expiresMs),
+                stamp.operation(mirror, VERB, destination.readToEnd(view -> plan.topics(view, Long.MAX_VALUE))));
+        RecordValue.Outcome outcome = requests.require(
+                VERB, waiter(destination, wait, GOES_ON), key, expiresMs, message -> List.of(carried.notDone(message)));
         String generation = outcome.details().getOrDefault(PromotionCheck.GENERATION, "");
         if (outcome.done() && generation.matches("[0-9]{1,18}")) {
             note(VERB + " " + mirror + ": " + outcome.message());
@@ -139,10 +140,6 @@ final class PromoteCommand extends MirrorVerb {
                         outcome.message())
                 : CliError.REFUSED_BY_DAEMON.with(VERB, mirror, outcome.message(), "");
         throw carried.rejected(destination, failure, outcome.message());
-    }
-
-    private Waiter waiter(Destination destination, Duration wait, String interrupted) {
-        return new Waiter(destination, context().clock(), wait, true, progress(""), interrupted);
     }
 
     /** Adds the comparison with the source to the report of the stop. The source is not fenced, so it may have changed. */
@@ -175,18 +172,13 @@ final class PromoteCommand extends MirrorVerb {
         if (older.isPresent()) {
             return notCompared(older.get());
         }
-        RecordKey.Request key = new RecordKey.Request(mirror, stopped.operationId() + ".after");
-        long expiresMs = daemonsNowMs(destination) + change.timeout().toMillis();
-        destination.write(List.of(plan.request(key, stopped.nowMs(), expiresMs)));
-        return new CoordinatorAnswer(this, VERB, message -> List.of(), change.timeout())
-                .await(
-                        destination,
-                        waiter(
-                                destination,
-                                change.timeout(),
-                                "the topics are stopped; run promote again to compare them with the source"),
-                        key,
-                        expiresMs);
+        Requests requests = new Requests(this, destination, mirror, change.timeout());
+        long expiresMs = requests.expiresMs();
+        RecordKey.Request key =
+                requests.send(stopped.operationId() + ".after", plan.request(stopped.nowMs(), expiresMs));
+        String interrupted = "the topics are stopped; run promote again to compare them with the source";
+        return requests.require(
+                VERB, waiter(destination, change.timeout(), interrupted), key, expiresMs, message -> List.of());
     }
 
     private static List<String> notes(RecordValue.Outcome outcome) {

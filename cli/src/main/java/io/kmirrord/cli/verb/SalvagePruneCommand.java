@@ -14,7 +14,6 @@ import io.kmirrord.cli.report.PruneReport.Row;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,10 +108,11 @@ final class SalvagePruneCommand extends MirrorVerb {
         ProgressLines progress = progress(VERB + " " + mirror + ": ");
         var waiter = new Waiter(
                 destination, context().clock(), change.timeout(), true, progress, "the daemons continue deleting");
+        Requests requests = new Requests(this, destination, mirror, change.timeout());
         return report(decision, (key, request) -> {
             var node = request.nodeId();
             progress.update("waiting for the daemon on node " + node);
-            var outcome = waiter.outcome(key);
+            var outcome = requests.await(waiter, key);
             if (outcome.isEmpty()) {
                 var problem = heartbeats(destination).problem(node);
                 return new Answer(
@@ -124,7 +124,6 @@ final class SalvagePruneCommand extends MirrorVerb {
                                 + "; the request is pending until "
                                 + Durations.utc(request.expiresMs()));
             }
-            destination.write(List.of(new StateRecord(key, null)));
             return new Answer(Result.DELETED, outcome.get().details(), "");
         });
     }

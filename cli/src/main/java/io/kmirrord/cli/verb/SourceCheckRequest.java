@@ -5,18 +5,17 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.CheckPlan;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Has every daemon beside a broker check a mirror's source, and waits for all of them. For one thread. */
 record SourceCheckRequest(ClusterVerb verb, Duration timeout) {
@@ -32,37 +31,31 @@ record SourceCheckRequest(ClusterVerb verb, Duration timeout) {
      * @throws io.kmirrord.cli.io.CliException UNREACHABLE; REFUSED_BY_DAEMON if only the start would fail
      */
     CheckReport run(Destination destination, CheckPlan plan, String requestId, boolean start) {
-        var requests = new TreeMap<Integer, RecordKey.Request>();
-        destination
-                .brokers()
-                .forEach(node -> requests.put(node, new RecordKey.Request(plan.mirror(), requestId + "." + node)));
-        var expiresMs = verb.daemonsNowMs(destination) + timeout.toMillis();
-        destination.write(requests.entrySet().stream()
-                .map(one -> new StateRecord(
-                        one.getValue(),
-                        plan.request(
-                                one.getKey(), expiresMs, start && one.getKey().equals(requests.firstKey()))))
-                .toList());
-        verb.note("check " + plan.mirror() + ": waiting for " + Plural.of(requests.size(), "daemon") + ", node IDs "
-                + requests.keySet());
-        var waiter = new Waiter(
-                destination, verb.context().clock(), timeout, true, verb.progress(""), "nothing was changed");
+        Requests requests = new Requests(verb, destination, plan.mirror(), timeout);
+        SortedSet<Integer> nodes = new TreeSet<>(destination.brokers());
+        long expiresMs = requests.expiresMs();
+        Map<Integer, RecordKey.Request> keys =
+                requests.send(requestId, nodes, node -> plan.request(node, expiresMs, start && node == nodes.first()));
+        verb.note("check " + plan.mirror() + ": waiting for " + Plural.of(nodes.size(), "daemon") + ", node IDs "
+                + nodes);
+        Map<Integer, RecordValue.Outcome> outcomes = requests.await(
+                verb.waiter(destination, timeout, "nothing was changed"),
+                keys,
+                outcome -> false,
+                Requests.Cleanup.PARTS);
         var rows = new ArrayList<CheckReport.Row>();
-        var over = new ArrayList<StateRecord>();
         Map<String, String> details = new HashMap<>();
-        requests.forEach((node, request) -> {
-            var answer = waiter.outcome(request);
-            answer.ifPresent(outcome -> details.putAll(outcome.details()));
+        for (int node : nodes) {
             var heartbeat = destination.read(StateView::heartbeats).get(node);
             var host = heartbeat == null ? "-" : heartbeat.host();
-            rows.addAll(answer.map(outcome -> CheckReport.rows(node, host, outcome))
-                    .orElseGet(() -> List.of(silent(destination, node, host))));
-            // The request first, or it would be open again. Of no use to anybody else.
-            over.add(new StateRecord(request, null));
-            answer.ifPresent(outcome ->
-                    over.add(new StateRecord(new RecordKey.RequestOutcome(plan.mirror(), request.requestId()), null)));
-        });
-        destination.write(over);
+            RecordValue.Outcome outcome = outcomes.get(node);
+            if (outcome == null) {
+                rows.add(silent(destination, node, host));
+            } else {
+                details.putAll(outcome.details());
+                rows.addAll(CheckReport.rows(node, host, outcome));
+            }
+        }
         CheckReport report = new CheckReport(plan.mirror(), rows);
         if (start && report.isOk()) {
             requireStart(report, details);

@@ -103,12 +103,8 @@ record StartRun(Change carried, Destination destination) {
                     && record.value() instanceof DaemonRequest.StartRequest request) {
                 destination.write(
                         List.of(new StateRecord(key, new DaemonRequest.StartPreview(request, start.expiresMs()))));
-                RecordValue.Outcome outcome = new CoordinatorAnswer(
-                                carried.verb(),
-                                "preview",
-                                message -> List.of(),
-                                carried.options().timeout())
-                        .await(destination, carried.waiter(destination), key, start.expiresMs());
+                RecordValue.Outcome outcome = requests()
+                        .require("preview", carried.waiter(destination), key, start.expiresMs(), message -> List.of());
                 if (!outcome.done()) {
                     throw CliError.REFUSED_BY_DAEMON.with(
                             "preview",
@@ -136,12 +132,8 @@ record StartRun(Change carried, Destination destination) {
     }
 
     private RecordValue.Outcome answer(Waiter waiter, RecordKey.Request request, long expiresMs) {
-        RecordValue.Outcome outcome = new CoordinatorAnswer(
-                        carried.verb(),
-                        "start",
-                        message -> List.of(carried.notDone(message)),
-                        carried.options().timeout())
-                .await(destination, waiter, request, expiresMs);
+        RecordValue.Outcome outcome =
+                requests().require("start", waiter, request, expiresMs, message -> List.of(carried.notDone(message)));
         if (!outcome.done()) {
             String details = lines(outcome.details());
             CliException refusal = LOCAL_RECORDS.equals(outcome.details().get("code"))
@@ -150,6 +142,11 @@ record StartRun(Change carried, Destination destination) {
             throw carried.rejected(destination, refusal, outcome.message());
         }
         return outcome;
+    }
+
+    private Requests requests() {
+        return new Requests(
+                carried.verb(), destination, carried.mirror(), carried.options().timeout());
     }
 
     private static String lines(Map<String, String> details) {

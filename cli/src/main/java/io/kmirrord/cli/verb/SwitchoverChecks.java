@@ -2,11 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,22 +32,17 @@ record SwitchoverChecks(MirrorVerb verb, PairedCluster destination, boolean conf
      * @param interrupted said if the operator interrupts the wait
      */
     Result run(List<String> topics, boolean fenced, long stoppedMs, Duration timeout, String interrupted) {
-        RecordKey.Request key =
-                new RecordKey.Request(verb.mirror, verb.context().stamp().operationId());
-        return destination.change(state -> {
-            long expiresMs = verb.daemonsNowMs(state) + timeout.toMillis();
-            state.write(List.of(new StateRecord(
-                    key, new DaemonRequest.SwitchoverCheck(topics, fenced, confirmConsumers, stoppedMs, expiresMs))));
-            Optional<RecordValue.Outcome> outcome = new Waiter(
-                            state, verb.context().clock(), timeout, true, verb.progress(""), interrupted)
-                    .outcome(key);
-            state.write(List.of(new StateRecord(key, null)));
-            return outcome.map(SwitchoverChecks::result)
-                    .orElseGet(() -> new Result(
-                            Optional.of(
-                                    "the mirror's coordinator on " + destination.name() + " did not respond in time"),
-                            List.of()));
-        });
+        return destination
+                .change(state -> new Requests(verb, state, verb.mirror, timeout)
+                        .call(
+                                expiresMs -> new DaemonRequest.SwitchoverCheck(
+                                        topics, fenced, confirmConsumers, stoppedMs, expiresMs),
+                                Requests.Cleanup.REQUEST,
+                                interrupted,
+                                (key, outcome) -> result(outcome)))
+                .orElseGet(() -> new Result(
+                        Optional.of("the mirror's coordinator on " + destination.name() + " did not respond in time"),
+                        List.of()));
     }
 
     private static Result result(RecordValue.Outcome outcome) {

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.plan.SyncPlan;
 import io.kmirrord.cli.report.SyncNowReport;
+import io.kmirrord.statemachine.view.DaemonRequest.SyncRequest;
+import io.kmirrord.statemachine.view.RecordKey;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -28,13 +30,13 @@ final class SyncCommand extends MirrorVerb {
         var stamp = context().stamp();
         var carried = new Change(this, change, "sync", mirror, stamp);
         try (var destination = open(false)) {
-            var plan = new SyncPlan(
-                    mirror, daemonsNowMs(destination) + change.timeout().toMillis());
-            var decision = destination.readToEnd(view -> plan.decide(view, stamp));
-            destination.write(decision.records());
-            var outcome = new CoordinatorAnswer(
-                            this, "sync", message -> List.of(carried.notDone(message)), change.timeout())
-                    .await(destination, carried.waiter(destination), decision.request(), plan.expiresMs());
+            Requests requests = new Requests(this, destination, mirror, change.timeout());
+            long expiresMs = requests.expiresMs();
+            var unused = destination.readToEnd(view -> MirrorSnapshot.definition(view, mirror));
+            RecordKey.Request key = requests.send(
+                    stamp.operationId(), new SyncRequest(expiresMs), stamp.operation(mirror, "sync", List.of()));
+            var outcome = requests.require(
+                    "sync", carried.waiter(destination), key, expiresMs, message -> List.of(carried.notDone(message)));
             var report = SyncNowReport.of(mirror, outcome);
             destination.write(List.of(stamp.outcome(
                     mirror, outcome.done(), report.summary(), context().clock().millis(), Map.of())));

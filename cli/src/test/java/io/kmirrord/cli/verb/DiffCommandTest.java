@@ -162,21 +162,4 @@ final class DiffCommandTest {
         assertThat(cluster.state.written()).hasSize(before);
         refused(new FakeCluster(), new FakeCluster().run("diff", "west"), CliError.UNKNOWN_MIRROR, "west");
     }
-
-    @Test
-    void whatAnEarlierOneLeftGoesWithItsOutcome() {
-        cluster.state.seed(
-                new StateRecord(
-                        new RecordKey.Request("west", "old"),
-                        new DaemonRequest.DiffRequest(List.of(), List.of("topics"), FakeCluster.NOW_MS - 7_200_000)),
-                new StateRecord(
-                        new RecordKey.RequestOutcome("west", "old"),
-                        new RecordValue.Outcome(true, "compared", 1, FakeCluster.NOW_MS - 7_200_000, Map.of())));
-        answer(List.of(), List.of(), Map.of());
-        assertThat(cluster.run("diff", "west").exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(cluster.state.written())
-                .containsSubsequence(
-                        new StateRecord(new RecordKey.Request("west", "old"), null),
-                        new StateRecord(new RecordKey.RequestOutcome("west", "old"), null));
-    }
 }

@@ -81,7 +81,7 @@ final class PromoteCommandTest {
                 .containsExactly(
                         new PromotionCheck(List.of(), 10_000, PromotionCheck.BEFORE_STOP, FakeCluster.NOW_MS + 70_000),
                         new PromotionCheck(List.of(), 10_000, FakeCluster.NOW_MS, FakeCluster.NOW_MS + 60_000));
-        assertThat(cluster.state.view().doneRequests("west")).isEmpty();
+        assertThat(cluster.state.view().records()).noneMatch(record -> record.key() instanceof RecordKey.Request);
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .hasSize(2)
                 .allMatch(desired -> desired.desired() == Desired.STOPPED);

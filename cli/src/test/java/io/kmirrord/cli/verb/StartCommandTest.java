@@ -327,26 +327,4 @@ final class StartCommandTest {
         assertThat(values(cluster, DaemonRequest.StartRequest.class).get(0).confirmedLoss())
                 .isEqualTo(2);
     }
-
-    @Test
-    void requestsWhoseCommandDidNotStayAreRemovedLater() {
-        var old = new RecordKey.Request("west", "r-1");
-        cluster.state.seed(
-                new StateRecord(
-                        old,
-                        new DaemonRequest.StartRequest(
-                                List.of(),
-                                List.of(),
-                                1,
-                                false,
-                                false,
-                                0,
-                                DaemonRequest.StartRequest.EARLIEST,
-                                FakeCluster.NOW_MS)),
-                new StateRecord(
-                        new RecordKey.RequestOutcome("west", "r-1"),
-                        new RecordValue.Outcome(true, "", 1, FakeCluster.NOW_MS - 7_200_000, Map.of())));
-        cluster.run("start", "west", "--no-wait");
-        assertThat(cluster.state.written()).contains(new StateRecord(old, null));
-    }
 }

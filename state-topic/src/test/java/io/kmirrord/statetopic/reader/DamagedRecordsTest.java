@@ -119,7 +119,6 @@ final class DamagedRecordsTest {
             view.topics(mirror).forEach((topic, desired) -> view.desiredByMirrors(topic));
             assertThat(view.highestGeneration(mirror)).isLessThan(Long.MAX_VALUE - NOW);
             view.openRequests(mirror, NOW);
-            view.doneRequests(mirror);
             view.outcomes(mirror);
             view.lineages(mirror);
             view.groupSyncs(mirror);

@@ -252,17 +252,6 @@ public final class StateView {
         return open(DaemonRequest.class, nowMs, (key, request) -> exists && isOf(mirror, key));
     }
 
-    /** Returns the requests of a mirror that have an outcome, which nobody needs once who asked has read it. */
-    public List<RecordKey.Request> doneRequests(String mirror) {
-        List<RecordKey.Request> done = new ArrayList<>();
-        others.keySet().forEach(key -> {
-            if (key instanceof RecordKey.Request request && isOf(mirror, request) && isDone(request)) {
-                done.add(request);
-            }
-        });
-        return done;
-    }
-
     /** Returns the outcomes of a mirror, by request. */
     public Map<RecordKey.RequestOutcome, RecordValue.Outcome> outcomes(String mirror) {
         return ofMirror(mirror, RecordKey.RequestOutcome.class, RecordValue.Outcome.class);

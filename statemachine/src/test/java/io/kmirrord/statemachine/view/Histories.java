@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -183,7 +182,6 @@ final class Histories {
         for (String mirror : MIRRORS) {
             answers.put(mirror, view.mirror(mirror));
             answers.put(mirror + " open", view.openRequests(mirror, 0));
-            answers.put(mirror + " done", Set.copyOf(view.doneRequests(mirror)));
             answers.put(mirror + " outcomes", view.outcomes(mirror));
             answers.put(mirror + " topics", view.topics(mirror));
             answers.put(mirror + " revision", view.revision(mirror));

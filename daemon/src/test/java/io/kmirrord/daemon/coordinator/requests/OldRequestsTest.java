@@ -11,6 +11,8 @@ import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class OldRequestsTest {
     private static final RecordKey.Request KEY = new RecordKey.Request("m", "r-1");
@@ -34,6 +36,26 @@ final class OldRequestsTest {
         requests.take(new StateRecord(KEY, null), 0);
         assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS, 6_000))
                 .isEmpty();
+    }
+
+    static List<DaemonRequest> abandoned() {
+        return List.of(
+                new DaemonRequest.StartRequest(
+                        List.of(), List.of(), 1, false, false, 0, DaemonRequest.StartRequest.EARLIEST, 5_000),
+                new DaemonRequest.DiffRequest(List.of(), List.of("topics"), 5_000),
+                new DaemonRequest.CheckRequest(1, Map.of(), List.of(), List.of(), 5_000, false));
+    }
+
+    @ParameterizedTest
+    @MethodSource("abandoned")
+    void anAnsweredRequestOfACommandThatDidNotWaitIsRemovedBeforeItsOutcome(DaemonRequest request) {
+        requests.take(new StateRecord(KEY, request), 0);
+        requests.take(new StateRecord(OUTCOME, new RecordValue.Outcome(true, "", 1, 0, Map.of())), 0);
+        assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS, 6_000))
+                .containsExactly(new StateRecord(KEY, null));
+        requests.take(new StateRecord(KEY, null), 0);
+        assertThat(requests.tombstones(mirror -> true, OldRequests.KEEP_NS, 6_000))
+                .containsExactly(new StateRecord(OUTCOME, null));
     }
 
     @Test
