@@ -5,7 +5,8 @@ import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.check.SourceChecks;
 import io.kmirrord.daemon.config.DaemonConfig;
-import io.kmirrord.daemon.hold.HoldRequests;
+import io.kmirrord.daemon.dispatch.NodeRequests;
+import io.kmirrord.daemon.hold.HoldService;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
 import io.kmirrord.daemon.monitoring.report.EarlierReports;
@@ -45,8 +46,7 @@ final class RunningDaemon implements AutoCloseable {
     private final EarlierReports earlier;
     private final Engine engine;
     private final Coordination coordination;
-    private final SourceChecks checks;
-    private final HoldRequests holds;
+    private final NodeRequests requests;
     private final Verifier verifier;
 
     /** Starts; nothing is led before the first leadership is reported. */
@@ -80,7 +80,8 @@ final class RunningDaemon implements AutoCloseable {
                 FreeSpace.OF_FILE_STORE,
                 System::currentTimeMillis);
         SalvageInventory inventory = new SalvageInventory(node, topic, writer, salvages, io);
-        inventory.start();
+        requests = new NodeRequests(writer, hello.nodeId(), config.runtime().backoff(), System::currentTimeMillis);
+        inventory.start(requests);
         engine = new Engine(
                 new EngineParts(
                         node,
@@ -113,21 +114,10 @@ final class RunningDaemon implements AutoCloseable {
         status.sourceNotes(new SourceNotes(addresses, profiles).start(node, topic));
         topic.listen(engine);
         status.running(topic, engine::statuses, coordination::ownership, profiles::certificates);
-        checks = new SourceChecks(
-                sources,
-                coordination.starts(),
-                config.destination().stateTopic(),
-                writer,
-                hello.nodeId(),
-                System::currentTimeMillis);
-        topic.listen(checks);
-        holds = new HoldRequests(
-                coordination.controller(),
-                writer,
-                hello.nodeId(),
-                config.runtime().backoff(),
-                System::currentTimeMillis);
-        topic.listen(holds);
+        new SourceChecks(sources, coordination.starts(), config.destination().stateTopic(), System::currentTimeMillis)
+                .start(requests);
+        HoldService.start(requests, coordination.controller(), config.runtime().backoff(), System::currentTimeMillis);
+        topic.listen(requests);
         verifier = new Verifier(new Verifier.Parts(
                 topic,
                 writer,
@@ -163,8 +153,7 @@ final class RunningDaemon implements AutoCloseable {
     public void close() {
         verifier.close();
         coordination.close();
-        checks.close();
-        holds.close();
+        requests.close();
         engine.close();
         writer.close();
         progress.close();

@@ -120,7 +120,8 @@ final class SalvageCommandTest {
         assertThat(values(cluster, DaemonRequest.SalvagePruneRequest.class))
                 .extracting(DaemonRequest.SalvagePruneRequest::nodeId, DaemonRequest.SalvagePruneRequest::salvageIds)
                 .containsExactly(tuple(1, List.of("orders-0/17-7-1")), tuple(2, List.of("orders-1/17-7-2")));
-        assertThat(cluster.state.view().openPrunes(1, 0)).isEmpty();
+        assertThat(cluster.state.view().openRequests(DaemonRequest.SalvagePruneRequest.class, 1, 0))
+                .isEmpty();
         assertThat(cluster.state.view().records())
                 .noneMatch(record -> record.value() instanceof DaemonRequest.SalvagePruneRequest);
         assertThat(values(cluster, RecordValue.Operation.class)).singleElement().satisfies(operation -> {
@@ -164,7 +165,7 @@ final class SalvageCommandTest {
                 .containsExactlyInAnyOrderEntriesOf(Map.of(
                         "orders-0/17-7-1", "FAILED", "orders-1/17-7-2", "NO_ANSWER", "users-0/17-7-3", "DELETED"));
         assertThat(rows.get(0).path("reason").asText()).contains("read-only file system");
-        assertThat(cluster.state.view().openPrunes(2, FakeCluster.NOW_MS))
+        assertThat(cluster.state.view().openRequests(DaemonRequest.SalvagePruneRequest.class, 2, FakeCluster.NOW_MS))
                 .as("stands for the daemon that is silent")
                 .hasSize(1);
     }
@@ -177,7 +178,9 @@ final class SalvageCommandTest {
         var asked = cluster.run("salvage", "prune", "west", "orders-1/17-7-2", "--no-wait");
         assertThat(asked.exitCode()).isEqualTo(ExitCode.OK);
         assertThat(asked.out()).contains("ASKED 1");
-        assertThat(cluster.state.view().openPrunes(2, FakeCluster.NOW_MS + 599_999))
+        assertThat(cluster.state
+                        .view()
+                        .openRequests(DaemonRequest.SalvagePruneRequest.class, 2, FakeCluster.NOW_MS + 599_999))
                 .hasSize(1);
     }
 }

@@ -26,7 +26,7 @@ final class InventoryPlan {
             Map<RecordKey.Salvage, RecordValue.Salvage> salvages,
             Map<RecordKey.Request, DaemonRequest.SalvagePruneRequest> prunes) {
         static Seen of(StateView view, int nodeId, long nowMs) {
-            return new Seen(view.salvages(), view.openPrunes(nodeId, nowMs));
+            return new Seen(view.salvages(), view.openRequests(DaemonRequest.SalvagePruneRequest.class, nodeId, nowMs));
         }
     }
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.salvage;
 
+import io.kmirrord.daemon.dispatch.NodeRequests;
 import io.kmirrord.daemon.salvage.InventoryPlan.Seen;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
@@ -67,25 +67,12 @@ public final class SalvageInventory {
         this.io = io;
     }
 
-    /** Follows the state topic, and announces what it lacks. To be called once. */
-    public void start() {
-        int nodeId = store.owner().nodeId();
-        topic.listen(new StateTopic.Listener() {
-            @Override
-            public void changed(StateView view, List<StateRecord> records) {
-                boolean requested = records.stream()
-                        .anyMatch(record -> record.value() instanceof DaemonRequest.SalvagePruneRequest request
-                                && request.nodeId() == nodeId);
-                if (requested) {
-                    queue.post(() -> within(GATHER));
-                }
-            }
-
-            @Override
-            public void health(Health health) {
-                // A round that fails for it is repeated.
-            }
-        });
+    /**
+     * Announces what the state topic lacks. To be called once. The rounds answer prune requests, because the inventory must be
+     * written before an outcome.
+     */
+    public void start(NodeRequests requests) {
+        requests.signal(DaemonRequest.SalvagePruneRequest.class, () -> queue.post(() -> within(GATHER)));
         queue.post(() -> within(Duration.ZERO));
     }
 

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.dispatch.NodeRequests;
 import io.kmirrord.daemon.fake.FakeBatch;
 import io.kmirrord.daemon.fake.FakeSource;
 import io.kmirrord.daemon.fake.FakeStateTopic;
@@ -10,6 +11,7 @@ import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.daemon.partition.SourceConnection;
 import io.kmirrord.daemon.source.profile.ProfileException;
 import io.kmirrord.daemon.source.profile.SourceProfile;
+import io.kmirrord.protocol.Backoff;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
@@ -39,14 +41,14 @@ final class SourceChecksTest {
 
     private final FakeStateTopic topic = new FakeStateTopic();
     private final FakeSource source = new FakeSource();
+    private final NodeRequests requests =
+            new NodeRequests(topic, 3, new Backoff(Duration.ofMillis(1), Duration.ofMillis(1)), () -> NOW_MS);
     private final SourceChecks checks = new SourceChecks(
             new Sources(),
             (key, request, listing, admin) -> {
                 throw new AssertionError("a start was checked although the source failed");
             },
             "__mirror_state",
-            topic,
-            3,
             () -> NOW_MS);
 
     private volatile @Nullable String expectedCluster;
@@ -71,7 +73,12 @@ final class SourceChecksTest {
 
     @AfterEach
     void close() {
-        checks.close();
+        requests.close();
+    }
+
+    private void listen() {
+        checks.start(requests);
+        topic.listen(requests);
     }
 
     private void ask(String id, int node, String key, String value, long expiresMs) {
@@ -96,7 +103,7 @@ final class SourceChecksTest {
     void eachNodeAnswersForItselfAlsoWhatWasAskedBeforeItCame() {
         ask("before", 3, "source.profile", "west", 2_000);
         ask("late", 3, "source.profile", "west", 500);
-        topic.listen(checks);
+        listen();
         ask("other", 4, "source.profile", "west", 2_000);
         ask("bad", 3, "source.profile", "../west", 2_000);
         RecordValue.Outcome missing = answer("before");
@@ -114,7 +121,7 @@ final class SourceChecksTest {
 
     @Test
     void aRefusedLoginIsNamedWithWhatToDo() {
-        topic.listen(checks);
+        listen();
         source.refuseMetadata(new WireException(ErrorCategory.UNAUTHENTICATED, "refused the login of mirror", null));
         ask("r", 3, "source.bootstrap.servers", "127.0.0.1:1", 2_000);
         assertThat(answer("r").details())
@@ -128,7 +135,7 @@ final class SourceChecksTest {
         topic.put(
                 new RecordKey.Mirror("m", 1, "op"),
                 new RecordValue.Mirror(Map.of(), List.of(), List.of(), List.of(), "first", 0, false, 0));
-        topic.listen(checks);
+        listen();
         ask("r", 3, "source.profile", "west", 2_000);
         assertThat(answer("r").done()).isFalse();
         assertThat(expectedCluster).isEqualTo("first");
@@ -155,7 +162,7 @@ final class SourceChecksTest {
         source.holdMetadata(CompletableFuture.completedFuture(
                 new ClusterMetadata("source", Map.of(), List.of(led("orders", error, epoch, 1)))));
         source.refuseMetadata(new WireException(Errors.NETWORK_EXCEPTION, "disconnected"));
-        topic.listen(checks);
+        listen();
         ask("r", 3, "source.bootstrap.servers", "127.0.0.1:1", 2_000);
         assertThat(answer("r").details().get(subject)).contains(reason);
     }

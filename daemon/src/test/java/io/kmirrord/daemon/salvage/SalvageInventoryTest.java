@@ -3,8 +3,10 @@ package io.kmirrord.daemon.salvage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.dispatch.NodeRequests;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SalvageReason;
@@ -49,6 +51,13 @@ final class SalvageInventoryTest {
     @AfterEach
     void close() {
         queue.close();
+    }
+
+    private void start() {
+        NodeRequests requests =
+                new NodeRequests(topic, 4, new Backoff(Duration.ofMillis(1), Duration.ofMillis(1)), () -> NOW_MS);
+        inventory.start(requests);
+        topic.listen(requests);
     }
 
     private SalvageManifest save(int step) throws IOException {
@@ -121,14 +130,14 @@ final class SalvageInventoryTest {
         store.delete(ofAnother);
         announced(gone, 4);
         announced(ofAnother, 5);
-        inventory.start();
+        start();
         await(() -> present.value().equals(seen().get(present.key())) && !seen().containsKey(gone.key()));
         assertThat(seen()).containsOnlyKeys(present.key(), ofAnother.key());
     }
 
     @Test
     void whatIsSavedIsAnnouncedAndWhatWasAnnouncedIsNotWrittenAgain() throws IOException {
-        inventory.start();
+        start();
         SalvageManifest one = save(1);
         inventory.saved(one);
         await(() -> seen().containsKey(one.key()));
@@ -142,7 +151,7 @@ final class SalvageInventoryTest {
     void aNewSalvageUpdatesOnlyItsPartitionAndAPruneUpdatesAll() throws IOException {
         SalvageManifest repeated = save(0, 1);
         SalvageManifest kept = save(1, 1);
-        inventory.start();
+        start();
         await(() -> seen().size() == 2);
         SalvageManifest unreported = save(2, 1);
         SalvageManifest newest = save(0, 2);
@@ -161,7 +170,7 @@ final class SalvageInventoryTest {
     void anAnnouncementThatFailsIsRepeated() throws IOException {
         SalvageManifest one = save(1);
         topic.refuse(new StateTopicException(StateTopicException.Reason.TIMEOUT, "no leader"));
-        inventory.start();
+        start();
         await(() -> topic.refused() > 0);
         topic.refuse(null);
         await(() -> seen().containsKey(one.key()));
@@ -171,7 +180,7 @@ final class SalvageInventoryTest {
     void whatIsAskedIsDeletedAndForgottenAndTheOutcomeSaysSo() throws IOException {
         SalvageManifest one = save(1);
         SalvageManifest two = save(2);
-        inventory.start();
+        start();
         await(() -> seen().size() == 2);
         prune("other", 5, two.key().salvageId());
         prune("mine", 4, one.key().salvageId(), "orders-0/17-12-99", "../../west/orders-0/17-12-2");
@@ -181,7 +190,8 @@ final class SalvageInventoryTest {
         assertThat(outcome.details()).containsEntry("bytes", "4");
         assertThat(seen()).as("once the outcome is there").containsOnlyKeys(two.key());
         assertThat(store.list()).containsExactly(two);
-        assertThat(topic.<Integer>ask(view -> view.openPrunes(5, NOW_MS).size()))
+        assertThat(topic.<Integer>ask(view -> view.openRequests(DaemonRequest.SalvagePruneRequest.class, 5, NOW_MS)
+                        .size()))
                 .as("not ours")
                 .isEqualTo(1);
     }
@@ -193,7 +203,7 @@ final class SalvageInventoryTest {
         // A folder in the place of the draft that a deletion begins with; root may do all else.
         Files.createDirectories(
                 file.resolveSibling(file.getFileName() + ".manifest.4.tmp").resolve("full"));
-        inventory.start();
+        start();
         prune("mine", 4, one.key().salvageId());
         RecordValue.Outcome outcome = outcome("mine");
         assertThat(outcome.done()).isFalse();

@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.codec.Decoded;
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
@@ -133,7 +134,7 @@ final class DamagedRecordsTest {
         });
         view.heartbeats();
         view.salvages();
-        view.openPrunes(4, NOW);
-        view.openChecks(3, NOW);
+        view.openRequests(DaemonRequest.SalvagePruneRequest.class, 4, NOW);
+        view.openRequests(DaemonRequest.CheckRequest.class, 3, NOW);
     }
 }

@@ -373,19 +373,10 @@ public final class StateView {
         return counts;
     }
 
-    /** Returns the requests to a node to delete salvages that nobody has done, expired ones left out. */
-    public Map<RecordKey.Request, DaemonRequest.SalvagePruneRequest> openPrunes(int nodeId, long nowMs) {
-        return open(DaemonRequest.SalvagePruneRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
-    }
-
-    /** Returns the requests to a node to check sources that nobody has answered, expired ones left out. */
-    public Map<RecordKey.Request, DaemonRequest.CheckRequest> openChecks(int nodeId, long nowMs) {
-        return open(DaemonRequest.CheckRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
-    }
-
-    /** Returns a node's hold requests that have no outcome and have not expired. */
-    public Map<RecordKey.Request, DaemonRequest.HoldRequest> openHolds(int nodeId, long nowMs) {
-        return open(DaemonRequest.HoldRequest.class, nowMs, (key, request) -> request.nodeId() == nodeId);
+    /** Returns a node's requests of a type that have no outcome and have not expired. */
+    public <T extends DaemonRequest.NodeRequest> Map<RecordKey.Request, T> openRequests(
+            Class<T> type, int nodeId, long nowMs) {
+        return open(type, nowMs, (key, request) -> request.nodeId() == nodeId);
     }
 
     private <T extends DaemonRequest> Map<RecordKey.Request, T> open(

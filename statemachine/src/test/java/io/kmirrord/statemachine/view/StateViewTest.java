@@ -214,13 +214,20 @@ final class StateViewTest {
     void aPruneIsOpenForItsNodeUntilItHasAnOutcomeOrExpires() {
         RecordKey.Request key = new RecordKey.Request("west", "prune-1");
         StateView view = view(new StateRecord(key, new DaemonRequest.SalvagePruneRequest(2, List.of("x"), 1_000)));
-        assertThat(view.openPrunes(2, 999)).as("no mirror is needed").containsOnlyKeys(key);
-        assertThat(view.openPrunes(1, 999)).as("another node").isEmpty();
-        assertThat(view.openPrunes(2, 1_000)).as("expired").isEmpty();
+        assertThat(view.openRequests(DaemonRequest.SalvagePruneRequest.class, 2, 999))
+                .as("no mirror is needed")
+                .containsOnlyKeys(key);
+        assertThat(view.openRequests(DaemonRequest.SalvagePruneRequest.class, 1, 999))
+                .as("another node")
+                .isEmpty();
+        assertThat(view.openRequests(DaemonRequest.SalvagePruneRequest.class, 2, 1_000))
+                .as("expired")
+                .isEmpty();
         view.apply(new StateRecord(
                 new RecordKey.RequestOutcome("west", "prune-1"),
                 new RecordValue.Outcome(true, "deleted", 2, 1, Map.of())));
-        assertThat(view.openPrunes(2, 0)).isEmpty();
+        assertThat(view.openRequests(DaemonRequest.SalvagePruneRequest.class, 2, 0))
+                .isEmpty();
     }
 
     @Test
