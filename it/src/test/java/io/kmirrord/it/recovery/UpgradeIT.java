@@ -2,7 +2,10 @@
 package io.kmirrord.it.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.it.fixture.ClusterOffsets;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Mirrors;
@@ -23,8 +26,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
@@ -207,6 +212,31 @@ final class UpgradeIT {
             site.restartDaemon(node.id());
             site.awaitReady(node.id(), note);
             awaitProgress(site, topic);
+            awaitReportsInBothReleases(site, topic);
+        }
+    }
+
+    /** Each release's {@code describe} must follow the source's end offsets, whichever release's daemon reports them. */
+    private static void awaitReportsInBothReleases(UpgradedSite site, String topic) {
+        Map<Integer, Long> ends = new HashMap<>();
+        try (ClusterOffsets west = new ClusterOffsets(source.bootstrapServers())) {
+            west.of(List.of(onSource(topic)))
+                    .forEach((partition, end) -> ends.put(partition.partition(), end.highWatermark()));
+        }
+        String[] describe = {"describe", MIRROR, "--output", "json"};
+        List<Callable<String>> releases =
+                List.of(() -> Console.at(site.cluster(), describe).out(), () -> site.formerMirrorctl(describe));
+        for (Callable<String> release : releases) {
+            await().atMost(UpgradedSite.PATIENCE).untilAsserted(() -> {
+                String output = release.call();
+                JsonNode partitions = new ObjectMapper()
+                        .readTree(output.substring(output.indexOf('{')))
+                        .at("/mirrors/0/topics/0/partitions");
+                assertThat(partitions).as(output).hasSize(PARTITIONS).allSatisfy(partition -> {
+                    long end = ends.getOrDefault(partition.path("partition").asInt(), Long.MAX_VALUE);
+                    assertThat(partition.path("sourceOffset").asLong(-1)).isGreaterThanOrEqualTo(end);
+                });
+            });
         }
     }
 

@@ -85,8 +85,12 @@ final class UpgradedSite implements AutoCloseable {
         daemons.put(node, new DaemonProcess("kmirrord-" + node, dir, release.classPath(), file).start());
     }
 
-    /** Runs the earlier release's {@code mirrorctl} until it succeeds: a start fails until the daemons have sent heartbeats. */
-    void formerMirrorctl(String... arguments) throws IOException {
+    /**
+     * Runs the earlier release's {@code mirrorctl} until it succeeds: a start fails until the daemons have sent heartbeats.
+     *
+     * @return stdout and stderr of all attempts
+     */
+    String formerMirrorctl(String... arguments) throws IOException {
         List<String> line = new ArrayList<>(List.of(arguments));
         line.addAll(List.of("--bootstrap-server", cluster.bootstrapServers()));
         Path log = dir.resolve("mirrorctl-" + ++commands + ".log");
@@ -98,9 +102,9 @@ final class UpgradedSite implements AutoCloseable {
                 return process.awaitExit(PATIENCE) && process.exitCode().orElseThrow() == 0;
             }
         });
-        assertThat(succeeded)
-                .as("%s%n%s%n%s", line, Files.readString(log), logs())
-                .isTrue();
+        String output = Files.readString(log);
+        assertThat(succeeded).as("%s%n%s%n%s", line, output, logs()).isTrue();
+        return output;
     }
 
     /** Replaces the jar as a package does, then restarts the brokers one by one. */
