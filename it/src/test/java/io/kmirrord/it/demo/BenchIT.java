@@ -36,7 +36,8 @@ final class BenchIT {
         "catch-up, '`fetch.yields.to.clients=true`, warm'",
         "small-batches, '50 partitions, warm'",
         "replicas, '1 KB random, 6 partitions, warm'",
-        "idle-bridge, 'with the agent, warm'"
+        "idle-bridge, 'with the agent, warm'",
+        "busy-partitions, 'daemon start, 2,500 partitions, warm'"
     })
     void aBenchmarkFillsEveryCellOfItsRow(String name, String row) throws Exception {
         Console bench = Console.run(

@@ -19,6 +19,7 @@ final class Benchmarks {
         all.add(new IdleBridge());
         all.add(new SwitchoverPause());
         all.add(new CommandLatency());
+        all.add(new BusyPartitions());
         all.add(new FailbackTime());
         return all;
     }

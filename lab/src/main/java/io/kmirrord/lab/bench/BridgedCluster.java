@@ -8,6 +8,10 @@ import io.kmirrord.testkit.mirror.Bridges;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Daemons;
 import io.kmirrord.testkit.process.JavaCommand;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,5 +33,17 @@ record BridgedCluster(KafkaCluster cluster, Daemons daemons) {
         } finally {
             System.clearProperty(DaemonProcess.JVM_OPTIONS);
         }
+    }
+
+    /** Waits until a page of a daemon responds with 200. */
+    static void awaitPage(DaemonProcess daemon, String path) {
+        URI page = URI.create("http://" + daemon.httpAddress().orElseThrow() + path);
+        HttpRequest request = HttpRequest.newBuilder(page).build();
+        HttpClient client = HttpClient.newHttpClient();
+        Topics.await(
+                page + " of " + daemon.name() + " responds with 200",
+                () -> client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                        .handle((response, notListening) -> notListening == null && response.statusCode() == 200)
+                        .join());
     }
 }

@@ -27,7 +27,6 @@ final class CommandLatency implements Benchmark {
     private static final String START = "`create` and `start`";
     private static final String PROMOTE = "`promote`";
     private static final String FAILOVER = "`failover`, source dead";
-    private static final String BUSY = "`describe`, reports of 1,000 busy partitions";
 
     @Override
     public String name() {
@@ -43,8 +42,7 @@ final class CommandLatency implements Benchmark {
     public String report(Samples samples) {
         return table(
                 samples,
-                row -> Map.of(START, "≤ 5", PROMOTE, "≤ 4", FAILOVER, "≤ 3", BUSY, "none")
-                        .getOrDefault(row, "≤ 1.5"));
+                row -> Map.of(START, "≤ 5", PROMOTE, "≤ 4", FAILOVER, "≤ 3").getOrDefault(row, "≤ 1.5"));
     }
 
     /** Returns the table of the samples of {@link #time}. */
@@ -94,11 +92,6 @@ final class CommandLatency implements Benchmark {
         mirrorctl.seconds("sync", FIRST);
         timeReads(run, mirrorctl, "", run.rounds(5));
         timeChanges(run, mirrorctl, source);
-
-        BusyReports.write(destination.client(), run.scaled(1_000));
-        for (int round = 0; round <= run.rounds(5); round++) {
-            time(run, mirrorctl, BUSY, round, () -> mirrorctl.seconds("describe", FIRST));
-        }
     }
 
     private static void timeChanges(Run run, InstalledMirrorctl mirrorctl, KafkaCluster source) {

@@ -17,10 +17,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,15 +198,7 @@ final class FailbackTime implements Benchmark {
 
         /** Waits for liveness: a daemon is not ready until the first mirror has created the state topic. */
         private static void startDaemon(Side side) {
-            String address = side.daemons().start().beside(1).httpAddress().orElseThrow();
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/healthz"))
-                    .build();
-            HttpClient client = HttpClient.newHttpClient();
-            Topics.await(
-                    "the daemon of " + side.name() + " has started",
-                    () -> client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
-                            .handle((response, notListening) -> notListening == null && response.statusCode() == 200)
-                            .join());
+            BridgedCluster.awaitPage(side.daemons().start().beside(1), "/healthz");
         }
 
         /** Leaves each partition with one mirrored record, and times the commands that read this mirror. */

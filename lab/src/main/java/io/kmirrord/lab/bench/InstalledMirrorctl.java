@@ -74,7 +74,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
 
     /** Creates the class archive, as the package's installation does; returns this. */
     public InstalledMirrorctl withArchive() {
-        seconds(launcher("--create-class-archive"), Map.of(), ARCHIVE_LIMIT);
+        seconds(launcher("--create-class-archive"), Map.of(), ARCHIVE_LIMIT, 0);
         return this;
     }
 
@@ -85,7 +85,12 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
 
     /** As {@link #seconds(String...)}, with more environment variables. */
     public double seconds(Map<String, String> environment, String... arguments) {
-        return seconds(launcher(arguments), environment, LIMIT);
+        return seconds(launcher(arguments), environment, LIMIT, 0);
+    }
+
+    /** Runs a command and returns its duration. Throws unless it exits with that code. */
+    double seconds(int exitCode, String... arguments) {
+        return seconds(launcher(arguments), Map.of(), LIMIT, exitCode);
     }
 
     private List<String> launcher(String... arguments) {
@@ -105,7 +110,8 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
                         .toString())
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return seconds(List.of(java, "-cp", classPath, ListTopics.class.getName(), bootstrapServers), Map.of(), LIMIT);
+        return seconds(
+                List.of(java, "-cp", classPath, ListTopics.class.getName(), bootstrapServers), Map.of(), LIMIT, 0);
     }
 
     /** Returns stdout and stderr of the last command. */
@@ -117,7 +123,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
         }
     }
 
-    private double seconds(List<String> command, Map<String, String> environment, Duration limit) {
+    private double seconds(List<String> command, Map<String, String> environment, Duration limit, int exitCode) {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("output").toFile());
@@ -132,7 +138,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
                 if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
                     throw new IllegalStateException(command + " exceeded " + limit.toSeconds() + " s: " + output());
                 }
-                if (process.exitValue() != 0) {
+                if (process.exitValue() != exitCode) {
                     throw new IllegalStateException(command + " exited with " + process.exitValue() + ": " + output());
                 }
                 return (System.nanoTime() - startNanos) / 1e9;
