@@ -24,7 +24,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Reads the records of the Compose demo's topic from each place that can have them. */
+/** Reads the records of the topic that the Compose demo and the sidecar's test write, from each place that can have them. */
 final class DemoRecords {
     private static final ObjectMapper JSON = new ObjectMapper();
     static final int PARTITIONS = 6;

@@ -97,13 +97,8 @@ final class OrdinaryEventsIT {
         awaitCurrentPoint(applications);
     }
 
-    private void change(String verb, String topics) {
-        Console changed = Console.at(both.destination(), verb, name, "--topics", topics);
-        assertThat(changed.exitCode()).as("%s", changed).isZero();
-    }
-
-    private void configure(String setting) {
-        Console changed = Console.at(both.destination(), "config", name, "--set", setting);
+    private void change(String verb, String option, String value) {
+        Console changed = Console.at(both.destination(), verb, name, option, value);
         assertThat(changed.exitCode()).as("%s", changed).isZero();
     }
 
@@ -291,7 +286,7 @@ final class OrdinaryEventsIT {
     void aNewCoordinatorKeepsTheOldPointOfOneApplicationAndTheRecentPointOfAnother() {
         try (Copier other = new Copier(both.source(), name + "-other")) {
             start(app, other);
-            change("pause", name + "-right");
+            change("pause", "--topics", name + "-right");
             app.copy(2);
             Await.until("the finding", () -> Metrics.findings(mirror, FindingCode.OLD_RECOVERY_POINT, "HELD") > 0);
             DaemonProcess daemon = both.daemons().byNode().values().iterator().next();
@@ -317,7 +312,7 @@ final class OrdinaryEventsIT {
     @ValueSource(booleans = {false, true})
     void aTopicIsStartedWhileAnApplicationHasOnlyAnOldPoint(boolean underANewCoordinator) {
         start(app);
-        change("pause", name + "-right");
+        change("pause", "--topics", name + "-right");
         app.copy(2);
         try (Copier other = new Copier(both.source(), name + "-other")) {
             if (underANewCoordinator) {
@@ -327,7 +322,7 @@ final class OrdinaryEventsIT {
                 DaemonProcess daemon =
                         both.daemons().byNode().values().iterator().next();
                 daemon.kill();
-                configure("groups.exclude=none");
+                change("config", "--set", "groups.exclude=none");
                 daemon.start();
             }
             mirror.startTopics(other.topics());
@@ -353,7 +348,7 @@ final class OrdinaryEventsIT {
         Await.until(
                 "a point that truncates nothing",
                 () -> json(plan()).at("/recoveryPoint/truncatedOffsets").asLong(-1) == 0);
-        change("pause", name + "-left");
+        change("pause", "--topics", name + "-left");
         app.copy(2);
         mirror.startTopics(List.of(name + "-right"));
         mirror.awaitMirrored(List.of(name + "-right"));
@@ -386,16 +381,16 @@ final class OrdinaryEventsIT {
     /** The source purges two records that are not replicated, and one output of their transactions stays paused. */
     private void purgeBeforeReplication(Copier streams) {
         start(streams);
-        change("pause", streams.in.topic() + "," + streams.name + "-right");
+        change("pause", "--topics", streams.in.topic() + "," + streams.name + "-right");
         streams.copy(2);
         answer(both.sourceOffsets()
                 .admin()
                 .deleteRecords(Map.of(streams.in, RecordsToDelete.beforeOffset(BEFORE + 2)))
                 .all());
-        change("resume", streams.in.topic());
+        change("resume", "--topics", streams.in.topic());
         awaitAge(2);
-        change("pause", streams.in.topic());
-        change("resume", streams.in.topic());
+        change("pause", "--topics", streams.in.topic());
+        change("resume", "--topics", streams.in.topic());
         awaitAge(3);
     }
 
@@ -415,7 +410,7 @@ final class OrdinaryEventsIT {
     void replicationPassesAPurgeOnceTheApplicationHasCaughtUp() {
         try (Copier streams = new Copier(both.source(), name + "-streams", "-keys-repartition")) {
             purgeBeforeReplication(streams);
-            change("resume", streams.name + "-right");
+            change("resume", "--topics", streams.name + "-right");
             streams.copy(1);
             awaitCurrentPoint(streams);
             links.cutAll();
@@ -430,7 +425,7 @@ final class OrdinaryEventsIT {
     @Test
     void aBlockedApplicationIsNamedAndOneCommandFailsOverTheRest() {
         // The topics of an application that was idle for a window are no longer a set.
-        configure("consistent.failover.window.ms=60000");
+        change("config", "--set", "consistent.failover.window.ms=60000");
         try (Copier other = new Copier(both.source(), name + "-other");
                 KafkaConsumer<byte[], byte[]> early = destination.consumer(name, "auto.offset.reset", "earliest")) {
             start(app, other);
