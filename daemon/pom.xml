@@ -11,7 +11,7 @@
   <name>kmirrord :: daemon</name>
   <properties>
     <!-- Many of these tests wait for timers, and the integration tests cannot start before they end. -->
-    <forkCount>2</forkCount>
+    <forkCount>4</forkCount>
   </properties>
   <dependencies>
     <dependency>

@@ -59,30 +59,29 @@ class ByteEqualityIT {
         topics = reports.stream().map(TopicReport::topic).toList();
     }
 
-    /** Each version with combined and with dedicated controllers, but for the one of {@link #everyReplicaHoldsTheBytesOfTheSource}. */
+    /** Each version with combined controllers, and with a quorum of dedicated ones. */
     static Stream<Arguments> theOthers() {
         return Versions.DESTINATIONS.stream()
-                .flatMap(version -> Stream.of(Arguments.of(version, false), Arguments.of(version, true)))
-                .filter(each -> !List.of(each.get()).equals(List.of(NEWEST, true)));
+                .flatMap(version -> Stream.of(Arguments.of(version, 0), Arguments.of(version, CONTROLLERS)));
     }
 
     @Test
     @Tag("invariant")
     void everyReplicaHoldsTheBytesOfTheSource() {
-        mirrorAndCompare(NEWEST, true);
+        mirrorAndCompare(NEWEST, 1);
     }
 
     @ParameterizedTest(name = "{0}, dedicated controllers {1}")
     @MethodSource("theOthers")
-    void everyReplicaHoldsTheBytesOfTheSourceInEveryForm(KafkaVersion version, boolean dedicated) {
+    void everyReplicaHoldsTheBytesOfTheSourceInEveryForm(KafkaVersion version, int dedicated) {
         mirrorAndCompare(version, dedicated);
     }
 
-    private static void mirrorAndCompare(KafkaVersion version, boolean dedicated) {
-        String name = "destination-" + version + (dedicated ? "-dedicated" : "-combined");
+    private static void mirrorAndCompare(KafkaVersion version, int dedicated) {
+        String name = "destination-" + version + "-dedicated-" + dedicated;
         var builder = KafkaCluster.builder().version(version).brokers(REPLICAS);
-        if (dedicated) {
-            builder.dedicatedControllers(CONTROLLERS);
+        if (dedicated > 0) {
+            builder.dedicatedControllers(dedicated);
         }
         try (MirrorFixture fixture = MirrorFixture.start(CLUSTERS, name, source, builder, topics, Map.of())) {
             List<PartitionComparison> compared = new Equality(fixture).require(topics);
