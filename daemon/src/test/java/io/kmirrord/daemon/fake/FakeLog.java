@@ -30,6 +30,11 @@ public final class FakeLog {
         return end;
     }
 
+    /** Sets the log end offset, for a test that serves the batches itself. */
+    public void end(long offset) {
+        end = offset;
+    }
+
     public long start() {
         return start;
     }

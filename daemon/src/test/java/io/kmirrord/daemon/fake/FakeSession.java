@@ -160,6 +160,7 @@ final class FakeSession implements FetchSession {
                 at += batch.length;
             }
             ends.put(position.partition(), end);
+            source.fetchedBytes.addAndGet(bytes);
             answers.add(new FakeFetched(source, position, Errors.NONE, end, start, all));
         }
     }

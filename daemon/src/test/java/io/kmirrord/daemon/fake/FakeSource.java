@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -39,6 +40,8 @@ public final class FakeSource implements WireClient {
     final List<FakeSession> sessions = new ArrayList<>();
     /** Slices handed out and not closed. */
     final AtomicInteger open = new AtomicInteger();
+
+    final AtomicLong fetchedBytes = new AtomicLong();
 
     private final AtomicInteger readsAhead = new AtomicInteger();
     private final AtomicInteger closed = new AtomicInteger();
@@ -167,6 +170,11 @@ public final class FakeSource implements WireClient {
     /** Fetches outside of sessions so far. */
     public int readsAhead() {
         return readsAhead.get();
+    }
+
+    /** Bytes of batches in all responses so far. */
+    public long fetchedBytes() {
+        return fetchedBytes.get();
     }
 
     public int openSlices() {
