@@ -34,6 +34,7 @@ final class BenchIT {
     @CsvSource({
         "latency, '100 ms, warm'",
         "catch-up, '`fetch.yields.to.clients=true`, warm'",
+        "outage, '2.5 MB/s, 15 s outage, warm'",
         "small-batches, '50 partitions, warm'",
         "replicas, '1 KB random, 6 partitions, warm'",
         "idle-bridge, 'with the agent, warm'",

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         description = {
             "Compares kmirrord with MirrorMaker 2 and a Kafka follower.",
             "Replicates the same topics with each and measures throughput, CPU time, memory and latency.",
-            "Takes about an hour. Requires Linux, 8 GB of memory and 10 GB of disk space."
+            "Takes about 75 minutes. Requires Linux, 8 GB of memory and 20 GB of disk space."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)
@@ -71,6 +71,18 @@ public final class BenchCommand implements Callable<Integer> {
                     "Size of each topic; default ${DEFAULT-VALUE}, halved with --quick. Small sizes are only useful as a smoke test.")
     private long megabytes = 2_000;
 
+    @Option(
+            names = "--source-rate",
+            paramLabel = "MB",
+            description = "MB per second that the source receives in the benchmark outage; default ${DEFAULT-VALUE}.")
+    private int sourceRate = OutageRecovery.MEGABYTES_PER_SECOND;
+
+    @Option(
+            names = "--outage",
+            paramLabel = "SECONDS",
+            description = "Duration of the outage in that benchmark; default ${DEFAULT-VALUE}.")
+    private int outageSeconds = OutageRecovery.OUTAGE_SECONDS;
+
     @Option(names = "--json", paramLabel = "FILE", description = "File for the raw results; default ${DEFAULT-VALUE}.")
     private Path json = Path.of("target", "bench.json");
 
@@ -102,6 +114,11 @@ public final class BenchCommand implements Callable<Integer> {
         if (switchover && (latency || quick || !only.isEmpty())) {
             throw CliError.CONTRADICTION.with("--switchover", latency ? "--latency" : quick ? "--quick" : "--only");
         }
+        if (sourceRate < 1 || outageSeconds < 1) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "--source-rate " + sourceRate + ", --outage " + outageSeconds + ": both must be at least 1");
+        }
         List<Benchmark> selected = selected();
         var results = new Results(
                 Machine.describe(),
@@ -130,6 +147,7 @@ public final class BenchCommand implements Callable<Integer> {
         String name = switchover ? SwitchoverPause.NAME : only;
         List<Benchmark> named = Benchmarks.all().stream()
                 .filter(each -> name.isEmpty() || each.name().equals(name))
+                .map(each -> each instanceof OutageRecovery ? new OutageRecovery(sourceRate, outageSeconds) : each)
                 .toList();
         return named.isEmpty() ? List.of(new Throughput(matching(Throughput.ALL), false)) : named;
     }

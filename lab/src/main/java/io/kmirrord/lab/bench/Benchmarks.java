@@ -16,6 +16,7 @@ final class Benchmarks {
         all.add(new SmallBatches());
         all.add(new EndToEnd(EndToEnd.NETWORKS));
         all.add(new CatchUp());
+        all.add(new OutageRecovery(OutageRecovery.MEGABYTES_PER_SECOND, OutageRecovery.OUTAGE_SECONDS));
         all.add(new IdleBridge());
         all.add(new SwitchoverPause());
         all.add(new CommandLatency());

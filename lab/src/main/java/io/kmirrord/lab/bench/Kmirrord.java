@@ -42,6 +42,11 @@ record Kmirrord(Testbed testbed, String mirror) implements Copier {
         mirrorctl("start", mirror, "--topics", topic.name(), "--no-wait");
     }
 
+    /** Changes a setting of the mirror, given as {@code KEY=VALUE}. */
+    void set(String setting) {
+        mirrorctl("config", mirror, "--set", setting);
+    }
+
     /** Starts mirroring, and waits until every partition does. */
     void startAndWait(Topic topic) {
         mirrorctl("start", mirror, "--topics", topic.name());

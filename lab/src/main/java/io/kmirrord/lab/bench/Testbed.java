@@ -50,6 +50,11 @@ record Testbed(
     private static final String LISTENER = "FAR";
 
     static Testbed start(Network network, int replicas, Path dir, Cleanup cleanup) {
+        return start(network, replicas, Map.of(), dir, cleanup);
+    }
+
+    /** @param properties for the brokers of both clusters */
+    static Testbed start(Network network, int replicas, Map<String, String> properties, Path dir, Cleanup cleanup) {
         var ports = FreePorts.pick(1 + replicas, new Random());
         var reachable = ports.get(0);
         Optional<FaultLink> relay = Optional.empty();
@@ -84,9 +89,11 @@ record Testbed(
             far.put("ssl.truststore.type", "PEM");
             far.put("ssl.truststore.location", authority.trustPem().toString());
         }
+        KafkaClusterBuilder brokers = builder("destination", dir, cleanup).brokers(replicas);
+        properties.forEach(source::property);
+        properties.forEach(brokers::property);
         var runningSource = source.start();
-        BridgedCluster destination = BridgedCluster.start(
-                builder("destination", dir, cleanup).brokers(replicas), JavaCommand.BOTH_COMPILERS, dir, cleanup);
+        BridgedCluster destination = BridgedCluster.start(brokers, JavaCommand.BOTH_COMPILERS, dir, cleanup);
         Topics sourceTopics = new Topics(runningSource);
         cleanup.process(sourceTopics);
         Topics destinationTopics = new Topics(destination.cluster());
