@@ -31,8 +31,6 @@ public final class NettyWireClient implements WireClient {
     private final KnownCluster cluster;
     private final Links links;
     private final LeaderWatch watch;
-    private final MergedRequests<OffsetSpec, ListedOffset> offsets;
-    private final MergedRequests<EpochQuery, EpochEnd> epochEnds;
     private final Set<NettyFetchSession> sessions = ConcurrentHashMap.newKeySet();
     private final Set<NettyParallelFetches> parallel = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
@@ -43,8 +41,6 @@ public final class NettyWireClient implements WireClient {
         this.cluster = new KnownCluster(config.clusterId());
         this.links = new Links(config, resources, cluster);
         this.watch = new LeaderWatch(this, cluster, resources.nextLoop());
-        this.offsets = new MergedRequests<>(new ListOffsetsLookup(links, config.requestTimeout()));
-        this.epochEnds = new MergedRequests<>(new EpochEndLookup(links, config.requestTimeout()));
     }
 
     /**
@@ -77,13 +73,13 @@ public final class NettyWireClient implements WireClient {
     @Override
     public CompletableFuture<Map<TopicPartition, ListedOffset>> listOffsets(
             Map<TopicPartition, OffsetSpec> partitions) {
-        return lookUp(partitions, offsets);
+        return lookUp(partitions, new ListOffsetsLookup(links, config.requestTimeout()));
     }
 
     @Override
     public CompletableFuture<Map<TopicPartition, EpochEnd>> endOffsetsForEpoch(
             Map<TopicPartition, EpochQuery> partitions) {
-        return lookUp(partitions, epochEnds);
+        return lookUp(partitions, new EpochEndLookup(links, config.requestTimeout()));
     }
 
     private <Q, A> CompletableFuture<Map<TopicPartition, A>> lookUp(
