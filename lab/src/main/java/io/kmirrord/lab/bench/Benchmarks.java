@@ -22,6 +22,7 @@ final class Benchmarks {
         all.add(new CommandLatency());
         all.add(new BusyPartitions());
         all.add(new FailbackTime());
+        all.add(new FailbackBytes());
         return all;
     }
 }

@@ -4,17 +4,9 @@ package io.kmirrord.lab.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.kmirrord.cli.Mirrorctl;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.verb.Context;
-import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.lab.bench.ClusterPair.Side;
 import io.kmirrord.testkit.cluster.KafkaNode;
-import io.kmirrord.testkit.mirror.Daemons;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -93,7 +84,7 @@ final class FailbackTime implements Benchmark {
                 .toList();
         try {
             requireLimits(partitions.size());
-            new Trial(run, run.folder(), topics, partitions).measure();
+            new Trial(run, new ClusterPair(run, run.folder()), topics, partitions).measure();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -117,34 +108,18 @@ final class FailbackTime implements Benchmark {
         }
     }
 
-    /** A cluster. The mirror that has it as its source, and the profile of that source, have its name. */
-    private record Side(KafkaCluster cluster, Daemons daemons, Admin admin) {
-        private String name() {
-            return cluster.name();
-        }
-    }
-
     /** Returns the end offset of every partition of both clusters when a round starts. */
     private static long commonEnd(int round) {
         return 1 + (long) OFFSETS_PER_ROUND * round;
     }
 
-    private record Trial(Run run, Path dir, List<String> topics, List<TopicPartition> partitions) {
+    private record Trial(Run run, ClusterPair pair, List<String> topics, List<TopicPartition> partitions) {
         private void measure() throws IOException {
             run.note("starting two clusters and creating " + partitions.size() + " partitions");
-            Side west = start(WEST);
-            Side east = start(EAST);
-            Files.writeString(
-                    dir.resolve("clusters.properties"),
-                    WEST + ".bootstrap.servers=" + west.cluster().bootstrapServers() + "\n" + EAST
-                            + ".bootstrap.servers=" + east.cluster().bootstrapServers() + "\n");
-            east.daemons()
-                    .profiles()
-                    .write(WEST, Map.of("bootstrap.servers", west.cluster().bootstrapServers()));
-            west.daemons()
-                    .profiles()
-                    .write(EAST, Map.of("bootstrap.servers", east.cluster().bootstrapServers()));
-            startDaemon(east);
+            Side west = pair.start(WEST, brokers -> brokers.heapMb(2_048));
+            Side east = pair.start(EAST, brokers -> brokers.heapMb(2_048));
+            pair.connect(west, east, east.cluster().bootstrapServers());
+            ClusterPair.startDaemon(east);
             mirror(west, east);
             for (int round = 0; round <= run.rounds(2) && run.hasTime(); round++) {
                 List<Side> sides = Run.inTurn(List.of(west, east), round);
@@ -154,7 +129,7 @@ final class FailbackTime implements Benchmark {
 
         /** Leaves {@code lost} as the destination of {@code active}, which is the state that the next round needs. */
         private void failOverAndBack(Side lost, Side active, int round) throws IOException {
-            change(active, "pause " + lost.name() + " --topics wide-.*");
+            pair.change(active, "pause " + lost.name() + " --topics wide-.*");
             write(lost, "tail of round " + round, TAIL_RECORDS);
 
             // A clean shutdown moves every recovery point to the log end, so each truncation has to lower one.
@@ -164,16 +139,16 @@ final class FailbackTime implements Benchmark {
             if (!broker.process().stop(PATIENCE)) {
                 throw new IllegalStateException("the source did not shut down within " + PATIENCE.toSeconds() + " s");
             }
-            double failover = seconds(() -> change(active, "failover " + lost.name() + " --yes"));
+            double failover = seconds(() -> pair.change(active, "failover " + lost.name() + " --yes"));
             broker.launch();
             write(active, kindAt(commonEnd(round + 1) - 1), 1);
             broker.awaitReady(PATIENCE);
             awaitEnds(lost, commonEnd(round) + TAIL_RECORDS);
-            startDaemon(lost);
+            ClusterPair.startDaemon(lost);
 
             long loss = (long) TAIL_RECORDS * partitions.size();
             double failback = seconds(() -> {
-                change(active, "failback " + lost.name() + " --yes --confirm-loss " + loss);
+                pair.change(active, "failback " + lost.name() + " --yes --confirm-loss " + loss);
                 awaitEnds(lost, commonEnd(round + 1));
             });
             run.note("checking the records and the salvages");
@@ -182,23 +157,6 @@ final class FailbackTime implements Benchmark {
             String row = String.format(Locale.ROOT, "%,d partitions", partitions.size());
             run.record(row, FAILOVER, round, round > 0, failover);
             run.record(row, FAILBACK, round, round > 0, failback);
-        }
-
-        /** Starts a broker, but not yet its daemon. */
-        private Side start(String name) {
-            BridgedCluster started = BridgedCluster.start(
-                    Testbed.plainBuilder(name, dir, run.cleanup()).heapMb(2_048),
-                    List.of("-Xmx512m"),
-                    dir.resolve(name + "-mirroring"),
-                    run.cleanup());
-            Admin admin = started.cluster().admin();
-            run.cleanup().process(admin);
-            return new Side(started.cluster(), started.daemons(), admin);
-        }
-
-        /** Waits for liveness: a daemon is not ready until the first mirror has created the state topic. */
-        private static void startDaemon(Side side) {
-            BridgedCluster.awaitPage(side.daemons().start().beside(1), "/healthz");
         }
 
         /** Leaves each partition with one mirrored record, and times the commands that read this mirror. */
@@ -211,15 +169,15 @@ final class FailbackTime implements Benchmark {
             }
             awaitEnds(west, 0);
             write(west, kindAt(0), 1);
-            change(east, "create west --source west --set replication.factor=1");
-            change(east, "start west --topics wide-.*");
+            pair.change(east, "create west --source west --set replication.factor=1");
+            pair.change(east, "start west --topics wide-.*");
             awaitEnds(east, 1);
             run.attempt(
                     "list and describe",
                     () -> CommandLatency.timeReads(
                             run,
                             InstalledMirrorctl.copyTo(
-                                            dir.resolve("kmirrord"),
+                                            pair.dir().resolve("kmirrord"),
                                             east.cluster().bootstrapServers())
                                     .withArchive(),
                             "",
@@ -304,7 +262,7 @@ final class FailbackTime implements Benchmark {
         private void requireSalvages(Side returned, Side active, int round) throws IOException {
             Map<TopicPartition, Path> files = new HashMap<>();
             Topics.await("every partition has a salvage", () -> {
-                String listed = output(returned, "salvage list " + active.name() + " --output json");
+                String listed = pair.output(returned, "salvage list " + active.name() + " --output json");
                 for (JsonNode salvage : json(listed).path("salvages")) {
                     // The inventory also has the salvages of earlier rounds.
                     if (salvage.path("fromOffset").asLong() == commonEnd(round)) {
@@ -340,32 +298,6 @@ final class FailbackTime implements Benchmark {
             long startNanos = System.nanoTime();
             work.run();
             return (System.nanoTime() - startNanos) / 1e9;
-        }
-
-        private void change(Side side, String line) {
-            run.note("mirrorctl --cluster " + side.name() + " " + line);
-            output(side, line + " --timeout " + PATIENCE.toSeconds() + "s");
-        }
-
-        private String output(Side side, String line) {
-            StringWriter out = new StringWriter();
-            StringWriter err = new StringWriter();
-            Context process = Context.of(new Console(new PrintWriter(out, true), new PrintWriter(err, true)));
-            Context named = new Context(
-                    process.console(),
-                    process.terminal(),
-                    Map.of(
-                            "MIRRORCTL_CLUSTERS",
-                            dir.resolve("clusters.properties").toString()),
-                    process.destinations(),
-                    process.operator(),
-                    process.clock(),
-                    process.ids());
-            int code = Mirrorctl.run(named, ("--cluster " + side.name() + " " + line).split(" ", -1));
-            if (code != ExitCode.OK) {
-                throw new CliException(code, "mirrorctl " + line + " printed: " + err + out);
-            }
-            return out.toString();
         }
     }
 }

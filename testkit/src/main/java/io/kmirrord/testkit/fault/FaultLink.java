@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
 /**
@@ -43,6 +44,7 @@ public final class FaultLink implements AutoCloseable {
 
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Set<LinkConnection> connections = ConcurrentHashMap.newKeySet();
+    private final AtomicLong bytesFromTarget = new AtomicLong();
     private final Channel server;
     private volatile InetSocketAddress target;
     private volatile Conditions conditions = Conditions.GOOD;
@@ -86,6 +88,11 @@ public final class FaultLink implements AutoCloseable {
     /** Returns the connections that are open now. */
     public List<LinkConnection> connections() {
         return List.copyOf(connections);
+    }
+
+    /** Returns the bytes that the server has sent so far, over all connections, open or closed. */
+    public long bytesFromTarget() {
+        return bytesFromTarget.get();
     }
 
     /** Changes the conditions of all connections, present and future. */
@@ -148,7 +155,8 @@ public final class FaultLink implements AutoCloseable {
     }
 
     private synchronized LinkConnection register(NioSocketChannel client) {
-        LinkConnection connection = new LinkConnection(client, conditions, connections::remove);
+        LinkConnection connection =
+                new LinkConnection(client, conditions, bytesFromTarget::addAndGet, connections::remove);
         connections.add(connection);
         return connection;
     }

@@ -4,6 +4,7 @@ package io.kmirrord.testkit.fault;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +22,12 @@ public final class LinkConnection {
     private @Nullable Channel target;
     private boolean closed;
 
-    LinkConnection(Channel client, Conditions conditions, Consumer<LinkConnection> whenClosed) {
+    LinkConnection(Channel client, Conditions conditions, IntConsumer fromTarget, Consumer<LinkConnection> whenClosed) {
         this.client = client;
         this.conditions = conditions;
         this.whenClosed = whenClosed;
-        this.toTarget = new Pipe(Direction.TO_TARGET, conditions);
-        this.toClient = new Pipe(Direction.TO_CLIENT, conditions);
+        this.toTarget = new Pipe(Direction.TO_TARGET, conditions, bytes -> {});
+        this.toClient = new Pipe(Direction.TO_CLIENT, conditions, fromTarget);
         var unused = client.closeFuture().addListener(done -> oneSideClosed());
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     private static final int SLICES_PER_SECOND = 50;
 
     private final Direction direction;
+    private final IntConsumer received;
     private final Queue<Queued> queue = new ArrayDeque<>();
     private Conditions conditions;
     private @Nullable Channel from;
@@ -35,7 +37,8 @@ final class Pipe extends ChannelInboundHandlerAdapter {
 
     private record Queued(ByteBuf bytes, long arrivedAtNanos) {}
 
-    Pipe(Direction direction, Conditions conditions) {
+    Pipe(Direction direction, Conditions conditions, IntConsumer received) {
+        this.received = received;
         this.direction = direction;
         this.conditions = conditions;
     }
@@ -59,6 +62,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
+        received.accept(bytes.readableBytes());
         if (discarded) {
             bytes.release();
             return;

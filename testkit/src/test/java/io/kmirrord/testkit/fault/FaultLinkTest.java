@@ -62,6 +62,15 @@ class FaultLinkTest {
     }
 
     @Test
+    void theServersBytesAreCountedOverOpenAndClosedConnections() throws Exception {
+        echo(connect(), 100);
+        link.cut();
+        echo(connect(), 20);
+
+        assertThat(link.bytesFromTarget()).isEqualTo(2);
+    }
+
+    @Test
     void aDelayHoldsEveryByteOncePerDirection() throws Exception {
         link.change(now -> now.withDelay(Duration.ofMillis(150)));
         Socket client = connect();
