@@ -10,7 +10,6 @@ import io.kmirrord.daemon.fake.FakeBatch;
 import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.daemon.fake.FakeSource;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
-import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
@@ -19,14 +18,11 @@ import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,15 +61,7 @@ final class ComparisonBytesTest {
 
     @BeforeEach
     void fillTheSource() {
-        client.metadata(new ClusterMetadata(
-                "source",
-                Map.of(),
-                List.of(new ClusterMetadata.Topic(
-                        "orders",
-                        new Uuid(1, 2),
-                        Errors.NONE,
-                        false,
-                        List.of(new ClusterMetadata.Partition(0, 1, 5, List.of(1), List.of(1), Errors.NONE))))));
+        client.metadata(EngineFixture.orders(1));
         client.recreate(new TopicPartition("orders", 0), log(BATCHES, 3));
     }
 

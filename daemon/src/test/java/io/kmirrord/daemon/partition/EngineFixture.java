@@ -22,6 +22,7 @@ import io.kmirrord.daemon.source.profile.SourceProfile;
 import io.kmirrord.protocol.AddressMap;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.protocol.ChannelSecurity;
+import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.statemachine.Desired;
@@ -51,6 +52,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** An engine between a state topic, a bridge, a controller and a source in memory, for one topic of one partition. */
@@ -185,6 +188,19 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
         }
         StateRecord record = RecordedStates.of("m", "orders", ID, 0, 1, state, null);
         topic.put(record.key(), record.value());
+    }
+
+    /** @param leader of the topic's partition at the source, -1 for none */
+    static ClusterMetadata orders(int leader) {
+        return new ClusterMetadata(
+                "source",
+                Map.of(),
+                List.of(new ClusterMetadata.Topic(
+                        "orders",
+                        new Uuid(1, 2),
+                        Errors.NONE,
+                        false,
+                        List.of(new ClusterMetadata.Partition(0, leader, 5, List.of(1), List.of(1), Errors.NONE)))));
     }
 
     void led(int leaderEpoch) {

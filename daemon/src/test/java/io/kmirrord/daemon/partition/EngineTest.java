@@ -24,8 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,20 +39,7 @@ final class EngineTest {
     private static final Map<String, String> UNREADABLE =
             Map.of("source.bootstrap.servers", "127.0.0.1:1", "from.the.future", "1");
 
-    private static final ClusterMetadata ORDERS = orders(1);
-
-    /** @param leader of the topic's partition at the source, -1 for none */
-    private static ClusterMetadata orders(int leader) {
-        return new ClusterMetadata(
-                "source",
-                Map.of(),
-                List.of(new ClusterMetadata.Topic(
-                        "orders",
-                        new Uuid(1, 2),
-                        Errors.NONE,
-                        false,
-                        List.of(new ClusterMetadata.Partition(0, leader, 5, List.of(1), List.of(1), Errors.NONE)))));
-    }
+    private static final ClusterMetadata ORDERS = EngineFixture.orders(1);
 
     @TempDir
     Path salvage;
@@ -225,7 +210,7 @@ final class EngineTest {
         it.recorded(StateName.MIRRORING);
         it.led(6);
         it.await(() -> sourceEnd() == 5);
-        it.source.metadata(orders(-1));
+        it.source.metadata(EngineFixture.orders(-1));
         it.await(() -> Objects.requireNonNull(it.actor()).doing().startsWith(CopyPhase.WAITING.name()));
         assertThat(sourceEnd()).isEqualTo(5);
     }

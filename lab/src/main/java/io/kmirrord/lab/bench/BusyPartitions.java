@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
+import static io.kmirrord.statetopic.kafka.Topics.id;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,7 +24,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.Uuid;
 
 /**
  * Times commands and a daemon's start while up to 50,000 partitions are busy. The topics exist only in the cluster's metadata: their
@@ -135,8 +136,7 @@ final class BusyPartitions implements Benchmark {
                                 .toList());
                 Map<String, UUID> ids = new HashMap<>();
                 for (String name : created.values().keySet()) {
-                    Uuid id = Topics.result(created.topicId(name));
-                    ids.put(name, new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+                    ids.put(name, id(Topics.result(created.topicId(name))));
                 }
                 simulated.add(ids, PARTITIONS_PER_TOPIC);
             }
