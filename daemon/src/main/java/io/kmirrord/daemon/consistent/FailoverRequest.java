@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Serves one request for a consistent failover or its preview. Confined to the thread of the {@link Supervisor}; blocks. */
@@ -142,11 +144,12 @@ final class FailoverRequest {
         Survey survey = supervisor.decisions.survey(scope, running, wanted);
         awaitDestination(survey);
         Decisions.Preview preview = supervisor.decisions.preview(scope, survey, supervisor::explain);
-        Map<String, String> details = new HashMap<>(preview.sets().details());
+        RecoverySets sets = withFigure(preview.sets(), survey);
+        Map<String, String> details = new HashMap<>(sets.details());
         Decision decision = preview.decision().orElse(null);
-        if (decision == null || (!request.preview() && preview.sets().confirmLoss() > request.confirmedOffsets())) {
+        if (decision == null || (!request.preview() && sets.confirmLoss() > request.confirmedOffsets())) {
             details.put("code", ConsistentFailover.NO_RECOVERY_POINT);
-            calls.answer(key, new Outcome(false, Printable.line(preview.sets().refusal()), -1, 0, details));
+            calls.answer(key, new Outcome(false, Printable.line(sets.refusal()), -1, 0, details));
             return Optional.empty();
         }
         if (request.preview()) {
@@ -159,6 +162,17 @@ final class FailoverRequest {
         Decision stored = supervisor.decisions.store(decision);
         started = true;
         return Optional.of(supervisor.start(stored));
+    }
+
+    /** Keeps the figure that the operator has confirmed while it is valid, and otherwise notes the new one. */
+    private RecoverySets withFigure(RecoverySets sets, Survey survey) {
+        long confirmed = request.confirmedOffsets();
+        Map<TopicPartition, Offers.Range> plan = survey.truncations();
+        if (sets.confirmLoss() > confirmed && supervisor.offers.covers(confirmed, plan, System.nanoTime())) {
+            return new RecoverySets(sets.sets(), sets.omitted(), sets.blocked(), confirmed);
+        }
+        supervisor.offers.add(sets.confirmLoss(), plan, System.nanoTime());
+        return sets;
     }
 
     /** Has the search repeated while a leader election, or a topic that is starting, may change its result. */

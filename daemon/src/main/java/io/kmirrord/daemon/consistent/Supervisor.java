@@ -60,6 +60,7 @@ final class Supervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
     final Decisions decisions;
+    final Offers offers = new Offers();
     private final MirrorCalls calls;
     private final Runnable discoverSoon;
     private final Window window;

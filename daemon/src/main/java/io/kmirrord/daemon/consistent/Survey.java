@@ -94,6 +94,22 @@ record Survey(
                 decided, offsets, groups, Set.copyOf(newest.orElseThrow().base().localGroups()), summary(), expiresMs);
     }
 
+    /** Returns what the points truncate. */
+    Map<TopicPartition, Offers.Range> truncations() {
+        Map<TopicPartition, Offers.Range> all = new HashMap<>();
+        points().forEach(point -> all.putAll(truncations(point)));
+        return all;
+    }
+
+    private Map<TopicPartition, Offers.Range> truncations(Verdict.Point point) {
+        Map<TopicPartition, Offers.Range> ranges = new HashMap<>();
+        point.plan().targets().forEach((number, target) -> {
+            TopicPartition partition = point.partitions().get(number);
+            ranges.put(partition, new Offers.Range(target.end(), ends.getOrDefault(partition, 0L)));
+        });
+        return ranges;
+    }
+
     private RecoveryPoint summary() {
         List<RecoveryPoint> all =
                 points().stream().map(point -> point.plan().point()).toList();
@@ -137,10 +153,9 @@ record Survey(
         }
         for (Verdict.Point point : points()) {
             Map<String, Long> truncated = new HashMap<>();
-            point.plan().targets().forEach((number, target) -> {
-                TopicPartition partition = point.partitions().get(number);
-                truncated.merge(partition.topic(), ends.getOrDefault(partition, 0L) - target.end(), Long::sum);
-            });
+            truncations(point)
+                    .forEach((partition, range) ->
+                            truncated.merge(partition.topic(), range.to() - range.from(), Long::sum));
             List<String> unlinked = new ArrayList<>();
             for (Links.TopicSet set : point.sets()) {
                 Optional<String> problem = obstacle.apply(point, set);

@@ -67,6 +67,10 @@ enum Mode {
             assertThat(loss.isNumber())
                     .as("recoveryPoint.extraLossMs in %s", console.out())
                     .isTrue();
+            if (arguments.contains("--confirm-loss")) {
+                System.out.println("CONFIRMED " + arguments + " truncated "
+                        + console.json().at("/recoveryPoint/truncatedOffsets"));
+            }
             return new Response(console, elapsed, OptionalLong.of(loss.asLong()), false);
         } catch (IOException e) {
             throw new UncheckedIOException(arguments + " printed no JSON: " + console.out(), e);

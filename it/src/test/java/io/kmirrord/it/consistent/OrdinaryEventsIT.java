@@ -230,8 +230,7 @@ final class OrdinaryEventsIT {
         assertThat(survivors(app)).isEqualTo(BEFORE);
     }
 
-    @Test
-    void theLinkToOneBrokerIsCutSeveralWindowsBeforeTheRest() {
+    private void runWithOneLinkCut() {
         start(app);
         links.cutLast();
         long end = System.nanoTime() + WINDOW.multipliedBy(2).toNanos();
@@ -241,6 +240,29 @@ final class OrdinaryEventsIT {
         });
         mirror.awaitMirrored(List.of(name + "-left"));
         awaitAge(2);
+    }
+
+    @Test
+    void recordsArriveAfterTheLossWasPrinted() {
+        runWithOneLinkCut();
+        long offered = json(plan()).at("/recoverySets/confirmLoss").asLong();
+        String command = "failover " + name + " --consistent -o json --confirm-loss " + offered;
+
+        for (String option : List.of(" --dry-run", " --yes")) {
+            app.copy(1);
+            mirror.awaitMirrored(List.of(name + "-left"));
+            Console result = Console.at(both.destination(), (command + option).split(" "));
+            assertThat(result.exitCode()).as("%s", result).isZero();
+            assertThat(json(result).at("/recoveryPoint/truncatedOffsets").asLong())
+                    .isGreaterThan(offered);
+        }
+
+        assertThat(survivors(app)).isEqualTo(BEFORE);
+    }
+
+    @Test
+    void theLinkToOneBrokerIsCutSeveralWindowsBeforeTheRest() {
+        runWithOneLinkCut();
         links.cutAll();
         long offered = json(plan()).at("/recoverySets/confirmLoss").asLong();
         assertThat(offered)

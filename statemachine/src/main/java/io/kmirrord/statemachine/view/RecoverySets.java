@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param sets the most urgent first
  * @param omitted further sets that are not listed
  * @param blocked the topics of all blocked sets
- * @param confirmLoss the offsets that the other sets truncate, if one of them needs a confirmation; otherwise -1
+ * @param confirmLoss the offsets that the other sets truncate, if one of them needs a confirmation; otherwise -1. If the request
+ *     confirms a recent figure that only newly replicated records exceed, it is that figure
  */
 public record RecoverySets(List<TopicSet> sets, int omitted, List<String> blocked, long confirmLoss) {
     /** The result for a coordinator of an earlier release, which reports no sets. */
