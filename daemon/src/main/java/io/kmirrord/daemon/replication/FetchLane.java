@@ -33,6 +33,14 @@ final class FetchLane implements AutoCloseable {
 
     private static final Duration UNCHANGED_EVERY = Duration.ofSeconds(1);
 
+    private static final long SPACING_NANOS_PER_PARTITION = 20_000;
+    private static final long MOST_SPACING_NANOS = 10_000_000;
+
+    /** A timer costs more than a shorter pause saves. */
+    private static final long LEAST_PAUSE_NANOS = 1_000_000;
+
+    private static final int SMALL_RESPONSE_BYTES = 64 << 10;
+
     private final EventQueue queue;
     private final Supplier<FetchSession> opener;
     private final BrokerFetcher owner;
@@ -53,6 +61,8 @@ final class FetchLane implements AutoCloseable {
     private List<FetchTarget> named = List.of();
 
     private boolean waiting;
+    private boolean pausing;
+    private long sentNanos;
     private boolean closed;
     private int failures;
     /** Of the session, at its last response; 0 before the first. */
@@ -121,10 +131,11 @@ final class FetchLane implements AutoCloseable {
 
     /** Sends the next request, if there is something to ask and no answer is awaited. */
     void pump() {
-        if (waiting || closed || wanted.isEmpty()) {
+        if (waiting || pausing || closed || wanted.isEmpty()) {
             return;
         }
         waiting = true;
+        sentNanos = System.nanoTime();
         named = changed.stream()
                 .map(wanted::get)
                 .filter(Objects::nonNull)
@@ -182,9 +193,37 @@ final class FetchLane implements AutoCloseable {
         owner.responded(this, before > 0 && connections > before);
     }
 
+    /**
+     * Returns the pause before the next request. The source visits every partition of a session for each request, so a trickle
+     * over many partitions is fetched in fewer requests. The time that the last request took
+     * counts towards the pause: a distant source has none.
+     */
+    static Duration pauseAfter(long responseBytes, int partitions, long requestNanos) {
+        long nanos = Math.min(MOST_SPACING_NANOS, partitions * SPACING_NANOS_PER_PARTITION) - requestNanos;
+        return responseBytes >= SMALL_RESPONSE_BYTES || nanos < LEAST_PAUSE_NANOS
+                ? Duration.ZERO
+                : Duration.ofNanos(nanos);
+    }
+
+    private void pause(Duration time) {
+        if (!time.isZero()) {
+            pausing = true;
+            queue.schedule(
+                    () -> {
+                        pausing = false;
+                        pump();
+                    },
+                    time);
+        }
+    }
+
     private void distribute(FetchResult result) {
-        if (result.partitions().stream().anyMatch(answer -> answer.records().isReadable())) {
+        long bytes = result.partitions().stream()
+                .mapToLong(answer -> answer.records().readableBytes())
+                .sum();
+        if (bytes > 0) {
             owner.measured(result);
+            pause(pauseAfter(bytes, owner.size(), System.nanoTime() - sentNanos));
         }
         for (FetchedPartition answer : result.partitions()) {
             TopicIdPartition partition = answer.position().partition();

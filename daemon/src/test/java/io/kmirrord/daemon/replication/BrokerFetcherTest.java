@@ -26,6 +26,8 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lanes and failures of the fetches from one broker. */
 final class BrokerFetcherTest {
@@ -125,6 +127,34 @@ final class BrokerFetcherTest {
         long before = hot.next.get();
         await(() -> hot.next.get() > before);
         assertThat(source.openSlices()).isBetween(0, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "many partitions, 500, 300, 2, 4",
+        "at most 10 ms, 500, 50000, 2, 8",
+        "few partitions, 500, 40, 0, 0",
+        "a distant source, 500, 50000, 10, 0",
+        "a catch-up, 65536, 50000, 0, 0"
+    })
+    void onlyATrickleOverManyPartitionsPauses(String load, long bytes, int partitions, long requestMs, long pauseMs) {
+        assertThat(FetchLane.pauseAfter(
+                        bytes, partitions, Duration.ofMillis(requestMs).toNanos()))
+                .as(load)
+                .isEqualTo(Duration.ofMillis(pauseMs));
+    }
+
+    @Test
+    void aLaneContinuesAfterItsPause() {
+        fetcher = fetcher(Integer.MAX_VALUE);
+        for (int index = 1; index <= 500; index++) {
+            new Reader(new TopicIdPartition(HOT.topicId(), index, HOT.topic()), false).start();
+        }
+        Reader hot = new Reader(HOT, true);
+        hot.write();
+        hot.start();
+
+        await(() -> hot.next.get() > 100);
     }
 
     @Test
