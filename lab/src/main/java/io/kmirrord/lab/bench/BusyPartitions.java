@@ -167,10 +167,14 @@ final class BusyPartitions implements Benchmark {
         }
 
         private void timeStarts() {
+            String current = BUSY;
             for (int round = 0; round <= run.rounds(2) && run.hasTime(); round++) {
-                for (String load : Run.inTurn(List.of(IDLE, BUSY), round)) {
-                    simulated.setBusy(load.equals(BUSY));
-                    simulated.awaitSnapshot();
+                for (String load : Run.inTurn(List.of(BUSY, IDLE), round)) {
+                    if (!load.equals(current)) {
+                        simulated.setBusy(load.equals(BUSY));
+                        simulated.awaitSnapshot();
+                        current = load;
+                    }
                     run.record(row(START, simulated.partitions()), load, round, round > 0, secondsToStart());
                 }
             }

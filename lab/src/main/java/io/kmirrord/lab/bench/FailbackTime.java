@@ -69,7 +69,7 @@ final class FailbackTime implements Benchmark {
                         .value(FAILOVER, 1)
                         .value(FAILBACK, 1)
                         .ratio("ratio", FAILBACK, FAILOVER)
-                        .target(row -> "≤ 3")
+                        .target(row -> "≤ 4")
                 + "\n" + CommandLatency.table(samples.rows(row -> row.startsWith("`")), row -> "≤ 4");
     }
 

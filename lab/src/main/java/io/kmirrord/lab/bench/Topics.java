@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** The topics of a cluster. Thread-safe. */
 final class Topics implements AutoCloseable {
@@ -47,7 +49,14 @@ final class Topics implements AutoCloseable {
 
     /** Removes topics by their names, and waits until they are gone. */
     void delete(Predicate<String> names) {
-        result(admin.deleteTopics(matching(names)).all());
+        try {
+            result(admin.deleteTopics(matching(names)).all());
+        } catch (CompletionException e) {
+            // A retried request finds the topic deleted.
+            if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                throw e;
+            }
+        }
         await("topics are removed", () -> matching(names).isEmpty());
     }
 
