@@ -77,6 +77,10 @@
 
     <javac.lint>all</javac.lint>
 
+    <!-- Only Linux has the option for huge pages, which save CPU time in a virtual machine. -->
+    <test.jvm.common>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dio.netty.leakDetection.level=paranoid</test.jvm.common>
+    <!-- Of the unit tests. Most modules wait for one other module, which would leave a core idle. -->
+    <forkCount>2</forkCount>
     <!-- Extra JVM arguments of one module's tests. -->
     <test.jvm.args/>
     <!-- The JUnit tag expression of the first tier: unit tests have no tag. .ci/shards lists the other tiers. -->
@@ -325,7 +329,7 @@
           <configuration>
             <groups>${test.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.leakDetection.level=paranoid ${test.jvm.args}</argLine>
+            <argLine>${test.jvm.common} ${test.jvm.args}</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
         </plugin>
@@ -342,7 +346,7 @@
             </systemPropertyVariables>
             <groups>${test.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.leakDetection.level=paranoid ${test.jvm.args}</argLine>
+            <argLine>${test.jvm.common} ${test.jvm.args}</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
           <executions>

@@ -9,10 +9,6 @@
   </parent>
   <artifactId>kmirrord-it</artifactId>
   <name>kmirrord :: it</name>
-  <properties>
-    <!-- Of the unit tests. This is the last module, so nothing else uses the second core. -->
-    <forkCount>2</forkCount>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>io.kmirrord</groupId>

@@ -29,6 +29,11 @@ public final class JavaCommand {
     private static final List<String> ALLOW_NATIVE =
             List.of("--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow");
 
+    /** Avoids the full collections while classes are loaded, and most page faults. Only Linux has the option for huge pages. */
+    private static final List<String> QUICK_START = Files.exists(Path.of("/sys/kernel/mm/transparent_hugepage"))
+            ? List.of("-XX:MetaspaceSize=128m", "-XX:+UseTransparentHugePages")
+            : List.of("-XX:MetaspaceSize=128m");
+
     private final String name;
     private final String mainClass;
     private final List<Path> classPath;
@@ -112,6 +117,7 @@ public final class JavaCommand {
                 archived ? classPath.stream().filter(ClassArchive::isLibrary).toList() : List.of();
         if (!libraries.isEmpty()) {
             command.add(ClassArchive.option(java, mainClass, libraries));
+            command.addAll(QUICK_START);
         }
         command.addAll(ALLOW_NATIVE);
         command.addAll(jvmOptions);
