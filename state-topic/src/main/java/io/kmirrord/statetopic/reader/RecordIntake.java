@@ -7,19 +7,17 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -29,8 +27,6 @@ final class RecordIntake {
     private static final List<byte[]> ONE_WRITER = Stream.of("Heartbeat", "MirrorPartitionState")
             .map(type -> ("{\"type\":\"" + type + "\",").getBytes(StandardCharsets.UTF_8))
             .toList();
-
-    private static final int PARALLEL_FROM = 500;
 
     private record Taken(ConsumerRecord<byte[], byte[]> record, Decoded decoded) {}
 
@@ -70,36 +66,21 @@ final class RecordIntake {
     List<StateRecord> takeNewest(Iterable<ConsumerRecord<byte[], byte[]>> records) {
         Deque<ConsumerRecord<byte[], byte[]>> newestFirst = new ArrayDeque<>();
         records.forEach(newestFirst::push);
-        Map<ConsumerRecord<byte[], byte[]>, Decoded> prepared = decodeNewest(newestFirst);
-        Set<String> replaced = new HashSet<>();
+        Set<ByteBuffer> replaced = new HashSet<>();
         Deque<Taken> kept = new ArrayDeque<>();
         for (ConsumerRecord<byte[], byte[]> record : newestFirst) {
             byte[] key = record.key();
             if (key == null || !hasOneWriter(key)) {
-                kept.push(new Taken(record, prepared.computeIfAbsent(record, this::decode)));
-            } else if (!replaced.contains(text(key))) {
-                Decoded decoded = prepared.computeIfAbsent(record, this::decode);
+                kept.push(new Taken(record, decode(record)));
+            } else if (!replaced.contains(ByteBuffer.wrap(key))) {
+                Decoded decoded = decode(record);
                 kept.push(new Taken(record, decoded));
                 if (decoded instanceof Decoded.Known) {
-                    replaced.add(text(key));
+                    replaced.add(ByteBuffer.wrap(key));
                 }
             }
         }
         return apply(kept);
-    }
-
-    /** Decodes the newest record of each key on all cores, because decoding is the largest part of a command on a large cluster. */
-    private Map<ConsumerRecord<byte[], byte[]>, Decoded> decodeNewest(
-            Collection<ConsumerRecord<byte[], byte[]>> newestFirst) {
-        Map<String, ConsumerRecord<byte[], byte[]>> newest = new HashMap<>();
-        for (ConsumerRecord<byte[], byte[]> record : newestFirst) {
-            if (record.key() != null) {
-                newest.putIfAbsent(text(record.key()), record);
-            }
-        }
-        return newest.size() < PARALLEL_FROM
-                ? new HashMap<>()
-                : newest.values().parallelStream().collect(Collectors.toConcurrentMap(record -> record, this::decode));
     }
 
     private List<StateRecord> apply(Collection<Taken> records) {
@@ -117,11 +98,6 @@ final class RecordIntake {
             }
         }
         return known;
-    }
-
-    /** One character for each byte; a string is hashed much faster than a buffer. */
-    private static String text(byte[] key) {
-        return new String(key, StandardCharsets.ISO_8859_1);
     }
 
     private static boolean hasOneWriter(byte[] key) {

@@ -9,12 +9,10 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
@@ -78,7 +76,7 @@ final class RecordIntakeTest {
         return of(
                 new StateRecord(
                         new RecordKey.Heartbeat(node), new RecordValue.Heartbeat(beat, "host", "1", true, beat, "")),
-                StatePartitions.of(new RecordKey.Heartbeat(node)));
+                node);
     }
 
     @Test
@@ -90,23 +88,6 @@ final class RecordIntakeTest {
         assertThat(intake.takeNewest(List.of(heartbeat(1, 1), west, other, heartbeat(1, 2), west, newest)))
                 .isEqualTo(new RecordIntake().take(List.of(west, other, west, newest)))
                 .hasSize(4);
-    }
-
-    @Test
-    void manyRecordsKeepTheirOrderAndAnUnreadableOneReplacesNothing() {
-        List<ConsumerRecord<byte[], byte[]>> outdated = new ArrayList<>();
-        List<ConsumerRecord<byte[], byte[]>> newest = new ArrayList<>();
-        for (int node = 0; node < 2_000; node++) {
-            outdated.add(heartbeat(node, 1));
-            newest.add(heartbeat(node, 2));
-        }
-        newest.add(record(newest.get(7).partition(), newest.get(7).key(), bytes("{}")));
-
-        assertThat(intake.takeNewest(
-                        Stream.concat(outdated.stream(), newest.stream()).toList()))
-                .isEqualTo(new RecordIntake().take(newest))
-                .hasSize(2_000);
-        assertThat(intake.skipped().count()).isEqualTo(1);
     }
 
     @Test
