@@ -60,6 +60,7 @@ final class ArchitectureTest {
                     "io.kmirrord.bridge.wire..",
                     "io.kmirrord.bridge.client..",
                     "io.kmirrord.bridge.files..",
+                    "io.kmirrord.bridge.rpo..",
                     "io.kmirrord.bridge.hold..")
             .and()
             .haveSimpleNameNotEndingWith("Test")

@@ -220,6 +220,18 @@ public sealed interface Request {
     record DescribeMove() implements Request {}
 
     /**
+     * Gives all of the topics the same RPO limit, or none of them. Idempotent. A value that cannot follow the present one is
+     * {@link ErrorCode#NOT_MONOTONIC}. Answer: {@link Response.Written}.
+     *
+     * @param limit in its stored form
+     * @param topicIds if empty, nothing is written, and the response has the current metadata offset
+     */
+    record PutRpoLimit(String limit, List<UUID> topicIds) implements Request {}
+
+    /** Returns the RPO limits that this broker applies. Answer: {@link Response.RpoLimits}. */
+    record DescribeRpoLimits() implements Request {}
+
+    /**
      * Keeps the log cleaner of every replica below an offset, while the topic's fence has this mirror and generation and the
      * partition is not STOPPED. Idempotent. Limits only rise; a partition that was never named has limit 0. A cleaning round
      * that started before the topic had a limit still completes. Answer: {@link Response.Written}.
@@ -248,6 +260,7 @@ public sealed interface Request {
                 || this instanceof CreateTopic
                 || this instanceof ValidateTopic
                 || this instanceof PutHold
+                || this instanceof PutRpoLimit
                 || this instanceof LimitCleaner
                 || this instanceof ReleaseCleaner
                 || this instanceof EnsureEpoch

@@ -41,6 +41,8 @@ import java.util.UUID;
  * 27 DESCRIBE_CLEANER_LIMITS  list of partition
  * 28 VALIDATE_TOPIC        as CREATE_TOPIC
  * 29 DESCRIBE_MOVE         -
+ * 30 PUT_RPO_LIMIT         text limit, list of uuid topic id
+ * 31 DESCRIBE_RPO_LIMITS   -
  * </pre>
  */
 final class RequestTypes {
@@ -316,7 +318,22 @@ final class RequestTypes {
                     (out, m) -> writeCreation(out, m.creation()),
                     in -> new Request.ValidateTopic(readCreation(in))),
             new MessageType<>(
-                    29, "DESCRIBE_MOVE", Request.DescribeMove.class, (out, m) -> {}, in -> new Request.DescribeMove()));
+                    29, "DESCRIBE_MOVE", Request.DescribeMove.class, (out, m) -> {}, in -> new Request.DescribeMove()),
+            new MessageType<>(
+                    30,
+                    "PUT_RPO_LIMIT",
+                    Request.PutRpoLimit.class,
+                    (out, m) -> {
+                        out.text(m.limit());
+                        out.list(m.topicIds(), FieldWriter::uuid);
+                    },
+                    in -> new Request.PutRpoLimit(in.text("limit"), topicIds(in))),
+            new MessageType<>(
+                    31,
+                    "DESCRIBE_RPO_LIMITS",
+                    Request.DescribeRpoLimits.class,
+                    (out, m) -> {},
+                    in -> new Request.DescribeRpoLimits()));
 
     private static void writeCreation(FieldWriter out, Request.CreateTopic m) {
         out.uuid(m.topicId());

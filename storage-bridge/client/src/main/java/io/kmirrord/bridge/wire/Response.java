@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.wire;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.rpo.Exposure;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -179,6 +180,22 @@ public sealed interface Response {
 
     /** The listeners and principals whose clients are moved; none if no move is in force. */
     record Move(List<String> clients) implements Response {}
+
+    /**
+     * A topic with an RPO limit that is not released.
+     *
+     * @param limit in its stored form
+     * @param exposure of the partitions that this broker leads
+     */
+    record LimitedTopic(UUID topicId, String name, String limit, Exposure exposure) {}
+
+    /**
+     * The RPO limits as a broker sees them.
+     *
+     * @param viewOffset as in {@link Description}
+     * @param highestAttempt of all limits, including the released ones
+     */
+    record RpoLimits(long viewOffset, long highestAttempt, List<LimitedTopic> topics) implements Response {}
 
     /** The cleaner limits of the requested partitions, in their order; {@link #NONE} for a partition without a limit. */
     record CleanerLimits(List<Long> offsets) implements Response {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.wire;
 
+import io.kmirrord.bridge.rpo.Exposure;
 import java.util.List;
 
 /**
@@ -32,6 +33,8 @@ import java.util.List;
  *                          unsettled, client listeners
  * 82 CLEANER_LIMITS        list of int64 offset
  * 83 MOVE                  list of text client
+ * 84 RPO_LIMITS            int64 view offset, int64 highest attempt, list of (uuid topic id, text name, text limit,
+ *                          int64 age ms, int64 waiting ms)
  * </pre>
  */
 final class ResponseTypes {
@@ -229,7 +232,36 @@ final class ResponseTypes {
                     "MOVE",
                     Response.Move.class,
                     (out, m) -> out.list(m.clients(), FieldWriter::text),
-                    in -> new Response.Move(in.list("clients", r -> r.text("client")))));
+                    in -> new Response.Move(in.list("clients", r -> r.text("client")))),
+            new MessageType<>(
+                    84,
+                    "RPO_LIMITS",
+                    Response.RpoLimits.class,
+                    (out, m) -> {
+                        out.int64(m.viewOffset());
+                        out.int64(m.highestAttempt());
+                        out.list(m.topics(), ResponseTypes::writeLimited);
+                    },
+                    in -> new Response.RpoLimits(
+                            in.int64("view offset"),
+                            in.int64("highest attempt"),
+                            in.list("topics", ResponseTypes::readLimited))));
+
+    private static void writeLimited(FieldWriter out, Response.LimitedTopic m) {
+        out.uuid(m.topicId());
+        out.text(m.name());
+        out.text(m.limit());
+        out.int64(m.exposure().ageMs());
+        out.int64(m.exposure().waitingMs());
+    }
+
+    private static Response.LimitedTopic readLimited(FieldReader in) throws BridgeException {
+        return new Response.LimitedTopic(
+                in.uuid("topic id"),
+                in.text("name"),
+                in.text("limit"),
+                new Exposure(in.int64("age ms"), in.int64("waiting ms")));
+    }
 
     private static void writeHello(FieldWriter out, Response.Hello m) {
         out.int32(m.version());

@@ -3,6 +3,7 @@ package io.kmirrord.bridge.agent;
 
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.kafka.ops.OperationSettings;
+import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
 import java.lang.management.ManagementFactory;
@@ -17,7 +18,7 @@ import javax.management.ObjectName;
 
 /**
  * Implements {@code fences.required}: ends a starting broker whose bridge is not linked, if it would accept client writes
- * to a mirror partition or to a topic that a switchover has closed.
+ * to a mirror partition or to a topic that a switchover has closed or that has an RPO limit.
  * This is the only place where the bridge ends a node, so it acts on proof alone: whatever
  * cannot be read lets the broker run. Confined to the metadata loader's thread.
  */
@@ -69,7 +70,8 @@ final class StartGuard {
         if (!over && !fenced.isEmpty()) {
             end.accept(
                     "this broker does not start: its storage bridge is not linked, so it would accept client writes to "
-                            + fenced.size() + " topic(s) that are fenced, or closed by a switchover, including "
+                            + fenced.size()
+                            + " topic(s) that are fenced, closed by a switchover or under an RPO limit, including "
                             + fenced.stream().limit(MOST_NAMED).toList()
                             + ". Roll Kafka back or install a bridge that supports it. To start without fences, set "
                             + OperationSettings.FENCES_REQUIRED + "=false in the bridge's settings");
@@ -89,7 +91,9 @@ final class StartGuard {
         Set<String> names = new TreeSet<>(fences.keySet());
         topics.forEach((id, name) -> {
             String hold = configs.get(Hold.CONFIG_PREFIX + id);
-            if (hold != null && closes(hold)) {
+            String limit = configs.get(Limit.CONFIG_PREFIX + id);
+            if ((hold != null && closes(hold))
+                    || (limit != null && Limit.stored(limit).isEnforced())) {
                 names.add(name);
             }
         });

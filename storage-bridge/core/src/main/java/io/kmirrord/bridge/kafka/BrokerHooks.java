@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.kafka.rpo.RpoLeaders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kafka.cluster.Partition;
 import kafka.coordinator.transaction.TransactionCoordinator;
+import kafka.server.KafkaApis;
 import kafka.server.ReplicaManager;
 import kafka.server.SharedServer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -16,8 +18,11 @@ import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
+import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
@@ -95,7 +100,22 @@ public final class BrokerHooks implements HookTarget {
 
     @Override
     public boolean turnsAway(Object apis, Object request) {
-        return moved.turnsAway(apis, request);
+        return moved.turnsAway(apis, request) || confirms((KafkaApis) apis, request);
+    }
+
+    private boolean confirms(KafkaApis apis, Object request) {
+        ClientLine line = node.line().clients();
+        RequestContext context = line.context(request);
+        if (context.header.apiKey() != ApiKeys.OFFSET_FOR_LEADER_EPOCH) {
+            return false;
+        }
+        AbstractResponse response = new RpoLeaders(
+                        node.fences().rpo(), node.fences().topics(), apis.replicaManager())
+                .respond(line.body(request), context.principal().toString());
+        if (response != null) {
+            line.respond(apis, request, response);
+        }
+        return response != null;
     }
 
     @Override

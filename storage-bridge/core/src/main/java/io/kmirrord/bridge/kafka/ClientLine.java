@@ -2,12 +2,16 @@
 package io.kmirrord.bridge.kafka;
 
 import kafka.server.KafkaApis;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
 
 /** Adapter for the requests of clients, whose class differs between the broker lines. Stateless, thread-safe. */
 public interface ClientLine {
     RequestContext context(Object request);
+
+    /** Returns the parsed request. Config values in it are redacted. */
+    AbstractRequest body(Object request);
 
     /** Sends a response, subject to the client's request quota. */
     void respond(KafkaApis apis, Object request, AbstractResponse response);

@@ -2,6 +2,8 @@
 package io.kmirrord.bridge.kafka;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.kafka.rpo.RpoGate;
+import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Response;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -32,6 +35,7 @@ public final class FenceView {
     /** Producer ids of a slot, as a power of two: see ProducerIdRange of the state machine. */
     private static final int ID_SLOT_BITS = 40;
 
+    private final RpoGate rpo = new RpoGate(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     private volatile FenceTable table = FenceTable.EMPTY;
     private volatile KnownReplicasTable replicas = KnownReplicasTable.EMPTY;
     private volatile HoldTable holds = HoldTable.EMPTY;
@@ -91,6 +95,10 @@ public final class FenceView {
     /** Returns the topics of the image that the fences were read from. */
     public TopicsImage topics() {
         return topics;
+    }
+
+    public RpoGate rpo() {
+        return rpo;
     }
 
     boolean anyHold() {
@@ -176,7 +184,7 @@ public final class FenceView {
     /**
      * Takes over what an image says, for the gate to see at once.
      *
-     * @return the topics whose fence or hold changed
+     * @return the topics whose fence, hold or RPO limit changed
      */
     Set<Uuid> load(MetadataDelta delta, MetadataImage image) {
         nextProducerId = image.producerIds().nextProducerId();
@@ -195,7 +203,6 @@ public final class FenceView {
         replicas = replicas.read(values, problems);
         cleaner = cleaner.read(values, problems);
         HoldTable nextHolds = HoldTable.read(values, topicId -> topics.getTopic(topicId) != null, problems);
-        problems.forEach(LOG::error);
         loaded = true;
         Set<Uuid> changed = before.changedIn(next);
         if (!changed.isEmpty()) {
@@ -203,7 +210,15 @@ public final class FenceView {
         }
         changed.addAll(holds.changedIn(nextHolds));
         holds = nextHolds;
+        // Last, because a new fence releases the topic's limit, and one of them must apply at all times.
+        changed.addAll(rpo.load(values, key -> limitedTopic(key, problems), problems));
+        problems.forEach(LOG::error);
         return changed;
+    }
+
+    private @Nullable Uuid limitedTopic(String key, List<String> problems) {
+        Uuid topicId = FenceTable.topicId(key, Limit.CONFIG_PREFIX, problems);
+        return topicId == null || topics.getTopic(topicId) == null ? null : topicId;
     }
 
     /** Says that every append which began under an older view than this is done. */

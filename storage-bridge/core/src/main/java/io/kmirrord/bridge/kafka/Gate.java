@@ -48,6 +48,11 @@ final class Gate {
         if (held != null) {
             return held;
         }
+        RuntimeException limited =
+                origin == AppendOrigin.CLIENT && !fences.rpo().isEmpty() ? limited(log, leaderEpoch) : null;
+        if (limited != null) {
+            return limited;
+        }
         FenceEntry fence = fenceOf(log);
         if (fence == null) {
             return null;
@@ -66,6 +71,22 @@ final class Gate {
             return reason == null
                     ? null
                     : new NotEnoughReplicasException(refusals.refused(partition.topic(), LATE_WRITE, reason));
+        } catch (Throwable t) {
+            return undecided(log, t);
+        }
+    }
+
+    private @Nullable RuntimeException limited(UnifiedLog log, int leaderEpoch) {
+        Uuid topicId = log.topicId().orElse(Uuid.ZERO_UUID);
+        if (!fences.rpo().enforces(topicId)) {
+            return null;
+        }
+        try {
+            String reason = fences.rpo().rejection(topicId, log.topicPartition(), leaderEpoch);
+            return reason == null
+                    ? null
+                    : new NotEnoughReplicasException(
+                            refusals.refused(log.topicPartition().topic(), "a produce request", reason));
         } catch (Throwable t) {
             return undecided(log, t);
         }

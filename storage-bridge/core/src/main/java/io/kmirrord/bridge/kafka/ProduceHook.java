@@ -51,7 +51,7 @@ final class ProduceHook {
             ReplicaManager replicaManager,
             scala.collection.Map<TopicIdPartition, Object> entries,
             Function1<scala.collection.Map<TopicIdPartition, PartitionResponse>, BoxedUnit> callback) {
-        if (!fences.anyFence() && !fences.anyHold()) {
+        if (!fences.anyFence() && !fences.anyHold() && fences.rpo().isEmpty()) {
             return null;
         }
         Map<TopicIdPartition, Object> rest = new HashMap<>();
@@ -100,6 +100,10 @@ final class ProduceHook {
         if (held != null) {
             return refuse(Errors.NOT_ENOUGH_REPLICAS, topic, held);
         }
+        String limited = fences.rpo().enforces(topicId) ? limited(replicaManager, topicId, partition) : null;
+        if (limited != null) {
+            return refuse(Errors.NOT_ENOUGH_REPLICAS, topic, limited);
+        }
         FenceEntry fence = fences.entry(topicId);
         if (fence == null || Topic.isInternal(topic)) {
             return null;
@@ -113,6 +117,16 @@ final class ProduceHook {
             case DELAY -> refuse(Errors.NOT_ENOUGH_REPLICAS, topic, FenceText.delay(topic, fence));
             case PASS, RESET_AND_PASS, SWALLOW -> null;
         };
+    }
+
+    /** Kafka logs an error for each rejection by the gate. A former leader is left to Kafka, whose error redirects the client. */
+    private @Nullable String limited(ReplicaManager replicaManager, Uuid topicId, TopicIdPartition partition) {
+        Option<Partition> local = replicaManager.onlinePartition(partition.topicPartition());
+        return local.isDefined() && local.get().isLeader()
+                ? fences.rpo()
+                        .rejection(
+                                topicId, partition.topicPartition(), local.get().getLeaderEpoch())
+                : null;
     }
 
     /** Returns the response to a batch that the log already has, or null. Whatever its acks, it gets those of acks=all. */

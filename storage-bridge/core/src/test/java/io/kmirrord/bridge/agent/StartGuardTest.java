@@ -39,6 +39,15 @@ final class StartGuardTest {
     }
 
     @Test
+    void onlyAnEnforcedRpoLimitCounts() {
+        guard.check(Map.of("kmirrord.rpo.id", "v1;1;OBSERVED;5000;west;east;"), TOPICS);
+        guard.check(Map.of("kmirrord.rpo.id", "v1;1;RELEASED;5000;west;east;"), TOPICS);
+        assertThat(ends).isEmpty();
+        guard.check(Map.of("kmirrord.rpo.id", "v1;1;ENFORCED;5000;west;east;"), TOPICS);
+        assertThat(ends).hasSize(1);
+    }
+
+    @Test
     void otherHoldsDoNotCount() {
         guard.check(Map.of("kmirrord.hold.id", "v1;1;DRAINING;0;west;east"), TOPICS);
         guard.check(Map.of("kmirrord.hold.id", "v1;1;RELEASED;0;west;east"), TOPICS);

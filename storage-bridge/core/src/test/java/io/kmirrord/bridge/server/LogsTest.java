@@ -145,6 +145,7 @@ class LogsTest {
                 Request.DescribeHolds.class,
                 Request.DescribeMove.class,
                 Request.DescribeCleanerLimits.class,
+                Request.DescribeRpoLimits.class,
                 Request.ProduceTimes.class);
         MirrorRef ref = new MirrorRef("m", 1);
         TopicIdPartition partition = ServerFixture.partition(0);
@@ -175,6 +176,8 @@ class LogsTest {
                 new Request.PutHold(List.of(), Hold.UNREADABLE, List.of(), false),
                 new Request.DescribeHolds(List.of()),
                 new Request.DescribeMove(),
+                new Request.DescribeRpoLimits(),
+                new Request.PutRpoLimit("", List.of()),
                 new Request.EndOpen(ref, partition, 0, List.of(7L)),
                 new Request.LimitCleaner(ref, partition.topicId(), Map.of()),
                 new Request.ReleaseCleaner(ref, partition.topicId()),

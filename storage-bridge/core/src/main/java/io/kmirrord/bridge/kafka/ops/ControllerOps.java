@@ -106,6 +106,7 @@ final class ControllerOps {
         records.add(FenceRecords.record(topicId, fence));
         records.addAll(HoldRecords.endedBy(fence, members, controller, topicId));
         if (begins) {
+            records.addAll(RpoRecords.ended(members, controller, topicId));
             records.addAll(KnownReplicaRecords.updateAll(members, controller, id));
             int epoch = UsedEpochs.highest(members, controller, id, topic.partitions());
             UsedEpochs.record(members, controller, topicId, epoch, records);

@@ -3,6 +3,7 @@ package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.BrokerNode;
 import io.kmirrord.bridge.kafka.ControllerMembers;
+import io.kmirrord.bridge.kafka.rpo.RpoLeaders;
 import io.kmirrord.bridge.server.BridgeOperations;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -79,6 +80,11 @@ public final class KafkaOperations implements BridgeOperations {
                 map,
                 Request.DescribeMove.class,
                 request -> new Response.Move(List.copyOf(node.fences().movedClients())));
+        on(map, Request.DescribeRpoLimits.class, request -> {
+            long viewOffset = node.fences().viewOffset();
+            return new RpoLeaders(node.fences().rpo(), node.fences().topics(), node.replicaManager())
+                    .describe(viewOffset);
+        });
         ProduceTimesOp produceTimes = new ProduceTimesOp();
         on(map, Request.ProduceTimes.class, request -> produceTimes.read());
         addController(map);
@@ -95,6 +101,7 @@ public final class KafkaOperations implements BridgeOperations {
         on(map, Request.MoveFence.class, controller::moveFence);
         on(map, Request.AdvanceFence.class, controller::advanceFence);
         on(map, Request.PutHold.class, new HoldRecords(events, settings.topics(), settings.moves())::put);
+        on(map, Request.PutRpoLimit.class, new RpoRecords(events, settings.topics())::put);
         CleanerLimitRecords limits = new CleanerLimitRecords(events, new Pacer(settings.metadataRecordsPerSecond()));
         on(map, Request.LimitCleaner.class, limits::limit);
         on(map, Request.ReleaseCleaner.class, limits::release);

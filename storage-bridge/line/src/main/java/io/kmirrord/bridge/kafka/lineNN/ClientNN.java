@@ -4,6 +4,7 @@ package io.kmirrord.bridge.kafka.lineNN;
 import io.kmirrord.bridge.kafka.ClientLine;
 import java.util.Map;
 import kafka.server.KafkaApis;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.network.Request;
@@ -13,6 +14,12 @@ final class ClientNN implements ClientLine {
     @Override
     public RequestContext context(Object request) {
         return ((Request) request).context();
+    }
+
+    @Override
+    public AbstractRequest body(Object request) {
+        // Unlike body(), this has the same signature on every line.
+        return ((Request) request).loggableRequest();
     }
 
     @Override

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.rpo;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The RPO limit of a source topic: value of the dynamic config {@code kmirrord.rpo.<topicId>}, stored beside the fences. Immutable.
+ *
+ * <p>Text form: {@code v1;<attempt>;<step>;<maxMs>;<mirror>;<destination>;<principal>,...}, with URL-encoded names.
+ *
+ * @param attempt orders the commands; a later attempt replaces an earlier one
+ * @param destination cluster id of the mirror
+ * @param principals that may confirm progress; each destination host can have its own
+ */
+public record Limit(long attempt, Step step, long maxMs, String mirror, String destination, List<String> principals) {
+    public static final String CONFIG_PREFIX = "kmirrord.rpo.";
+    public static final long LOWEST_MS = 5_000;
+    public static final long HIGHEST_MS = 86_400_000;
+
+    /** Per mirror. With {@link #MAX_TEXT}, a change fits into one batch of the metadata log. */
+    public static final int MAX_TOPICS = 1_000;
+
+    public static final int MAX_TEXT = 6_000;
+
+    /** Stands for a value that cannot be read. It rejects writes, because a destination may rely on it. */
+    public static final Limit UNREADABLE = new Limit(0, Step.ENFORCED, LOWEST_MS, "unknown", "", List.of());
+
+    /** The steps of an attempt, in order. The names are stored. */
+    public enum Step {
+        /** Confirmations are tracked and all writes are accepted, so a mirror that cannot meet the limit causes no outage. */
+        OBSERVED,
+        ENFORCED,
+        /** No effect. It stays, so that a delayed request is rejected. */
+        RELEASED
+    }
+
+    public Limit {
+        principals = List.copyOf(principals);
+    }
+
+    /** Returns the value that ends a mirror's limit. */
+    public static Limit released(long attempt, String mirror, String destination) {
+        return new Limit(attempt, Step.RELEASED, LOWEST_MS, mirror, destination, List.of());
+    }
+
+    /** Returns the same attempt at another step. */
+    public Limit at(Step next) {
+        return new Limit(attempt, next, maxMs, mirror, destination, principals);
+    }
+
+    public boolean isEnforced() {
+        return step == Step.ENFORCED;
+    }
+
+    public boolean belongsTo(String otherMirror, String otherDestination) {
+        return mirror.equals(otherMirror) && destination.equals(otherDestination);
+    }
+
+    /** Returns why another value may not replace this one; empty if it may. */
+    public Optional<String> conflictWith(Limit next) {
+        if (step != Step.RELEASED && !belongsTo(next.mirror, next.destination)) {
+            return Optional.of("it has the RPO limit of mirror '" + mirror + "' on cluster " + destination
+                    + ", and a topic can have only one; release that limit first");
+        }
+        boolean follows = next.attempt > attempt || (next.attempt == attempt && next.step.compareTo(step) >= 0);
+        return follows && !(isEnforced() && next.step == Step.OBSERVED)
+                ? Optional.empty()
+                : Optional.of("a concurrent command has changed its RPO limit");
+    }
+
+    /** Returns the value to store. {@link #parse} is its inverse. */
+    public String toText() {
+        return "v1;" + attempt + ";" + step + ";" + maxMs + ";" + encode(mirror) + ";" + encode(destination) + ";"
+                + principals.stream().map(Limit::encode).collect(Collectors.joining(","));
+    }
+
+    /**
+     * Parses a stored value.
+     *
+     * @throws IllegalArgumentException if it is not of this form, or the limit is out of range
+     */
+    public static Limit parse(String text) {
+        String[] fields = text.split(";", -1);
+        if (fields.length != 7 || !fields[0].equals("v1")) {
+            throw new IllegalArgumentException("RPO limit '" + text
+                    + "' is not of the form v1;<attempt>;<step>;<maxMs>;<mirror>;<destination>;<principals>");
+        }
+        long maxMs = Long.parseLong(fields[3]);
+        if (maxMs < LOWEST_MS || maxMs > HIGHEST_MS) {
+            throw new IllegalArgumentException(
+                    "an RPO limit of " + maxMs + " ms; accepted: " + LOWEST_MS + " to " + HIGHEST_MS);
+        }
+        return new Limit(
+                Long.parseLong(fields[1]),
+                Step.valueOf(fields[2]),
+                maxMs,
+                decode(fields[4]),
+                decode(fields[5]),
+                Stream.of(fields[6].split(",", -1))
+                        .filter(one -> !one.isEmpty())
+                        .map(Limit::decode)
+                        .toList());
+    }
+
+    /** As {@link #parse}, but returns {@link #UNREADABLE} instead of throwing. */
+    public static Limit stored(String text) {
+        try {
+            return parse(text);
+        } catch (IllegalArgumentException e) {
+            return UNREADABLE;
+        }
+    }
+
+    private static String encode(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8);
+    }
+
+    private static String decode(String name) {
+        return URLDecoder.decode(name, StandardCharsets.UTF_8);
+    }
+}

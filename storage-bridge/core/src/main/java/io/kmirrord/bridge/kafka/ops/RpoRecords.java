@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka.ops;
+
+import io.kmirrord.bridge.kafka.ControllerMembers;
+import io.kmirrord.bridge.rpo.Limit;
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Fence;
+import io.kmirrord.bridge.wire.Phase;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.bridge.wire.TopicIds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.apache.kafka.controller.QuorumController;
+import org.apache.kafka.server.common.ApiMessageAndVersion;
+import org.jspecify.annotations.Nullable;
+
+/** PUT_RPO_LIMIT, at the active controller. Thread-safe. */
+record RpoRecords(ControllerEvents events, AllowedTopics allowed) {
+    Response.Written put(Request.PutRpoLimit request) throws BridgeException {
+        Limit limit = parse(request);
+        ControllerMembers members = events.members();
+        return new Response.Written(events.write("PutRpoLimit", (controller, version) -> {
+            FenceRecords.checkResourceIsFree(members, controller);
+            List<ApiMessageAndVersion> records = new ArrayList<>();
+            for (UUID topicId : request.topicIds()) {
+                String stored = FenceRecords.value(members, controller, key(topicId));
+                if (!request.limit().equals(stored)) {
+                    check(controller, topicId, stored, limit);
+                    records.add(FenceRecords.config(key(topicId), request.limit()));
+                }
+            }
+            return records;
+        }));
+    }
+
+    private static Limit parse(Request.PutRpoLimit request) throws BridgeException {
+        if (request.limit().length() > Limit.MAX_TEXT || request.topicIds().size() > Limit.MAX_TOPICS) {
+            throw new BridgeException(
+                    ErrorCode.INVALID_REQUEST,
+                    "an RPO limit of " + request.limit().length() + " characters for "
+                            + request.topicIds().size() + " topics; accepted: up to " + Limit.MAX_TEXT + " and "
+                            + Limit.MAX_TOPICS + ". Use fewer source principals, or fewer topics");
+        }
+        try {
+            Limit limit = Limit.parse(request.limit());
+            // The text is stored as it is, so its length must also be its size in bytes.
+            if (!limit.toText().equals(request.limit())) {
+                throw new IllegalArgumentException("RPO limit '" + request.limit() + "'; accepted: " + limit.toText());
+            }
+            return limit;
+        } catch (IllegalArgumentException e) {
+            throw new BridgeException(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void check(QuorumController controller, UUID topicId, @Nullable String stored, Limit next)
+            throws BridgeException {
+        ControllerMembers.TopicState topic = events.members().topic(controller, TopicRules.uuid(topicId));
+        Optional<String> conflict =
+                stored == null ? Optional.empty() : Limit.stored(stored).conflictWith(next);
+        if (conflict.isPresent()) {
+            throw new BridgeException(
+                    ErrorCode.NOT_MONOTONIC,
+                    "topic '" + (topic == null ? TopicIds.toText(topicId) : topic.name()) + "': " + conflict.get());
+        }
+        // Neither a deleted topic nor a changed topics.allowed may prevent a release.
+        if (stored != null && next.step() == Limit.Step.RELEASED) {
+            return;
+        }
+        if (topic == null) {
+            throw TopicRules.unknownTopic(topicId);
+        }
+        allowed.check(topic.name());
+        Fence fence = FenceRecords.read(events.members(), controller, topicId);
+        if (fence != null
+                && !IntStream.range(0, topic.partitions()).allMatch(one -> fence.phaseOf(one) == Phase.STOPPED)) {
+            throw new BridgeException(
+                    ErrorCode.FENCE_MISMATCH,
+                    "topic '" + topic.name() + "' is itself a mirror topic of mirror '" + fence.mirror()
+                            + "', and an RPO limit applies only to the writes of clients");
+        }
+    }
+
+    /** Returns the record that ends a topic's limit. It is written with a new fence, which keeps the topic closed from then on. */
+    static List<ApiMessageAndVersion> ended(ControllerMembers members, QuorumController controller, UUID topicId) {
+        String stored = FenceRecords.value(members, controller, key(topicId));
+        return stored == null
+                ? List.of()
+                : List.of(FenceRecords.config(
+                        key(topicId),
+                        Limit.stored(stored).at(Limit.Step.RELEASED).toText()));
+    }
+
+    private static String key(UUID topicId) {
+        return Limit.CONFIG_PREFIX + TopicIds.toText(topicId);
+    }
+}

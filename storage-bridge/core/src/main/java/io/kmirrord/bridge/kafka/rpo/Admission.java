@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka.rpo;
+
+import io.kmirrord.bridge.rpo.Exposure;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The admission rule of one partition under one leader epoch. Thread-safe; {@link #admits} takes no lock.
+ *
+ * <p>Each confirmation samples the log end. The newest sample that the destination has reached is the base. Every record that
+ * the destination lacks was appended after the base was sampled, and writes are admitted for one limit from that time. A new
+ * leader has no base, because it does not know when its predecessor accepted the records of its log.
+ *
+ * <p>Times are milliseconds of a monotonic clock.
+ */
+final class Admission {
+    /** Omitting a sample can only close the partition earlier, here by about 1% of the limit. */
+    private static final int SAMPLES_PER_LIMIT = 100;
+
+    private record Sample(long atMs, long logEnd) {}
+
+    private final int leaderEpoch;
+    private final long createdMs;
+    private final Deque<Sample> unreached = new ArrayDeque<>();
+    private volatile @Nullable Sample base;
+
+    Admission(int leaderEpoch, long nowMs) {
+        this.leaderEpoch = leaderEpoch;
+        this.createdMs = nowMs;
+    }
+
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    boolean admits(long nowMs, long maxMs) {
+        Sample present = base;
+        return present != null && nowMs - present.atMs() < maxMs;
+    }
+
+    /**
+     * Records that the destination has everything below an offset, and returns whether that offset reaches the base.
+     *
+     * @param nowMs must be read before {@code logEnd}
+     */
+    synchronized boolean confirm(long offset, long nowMs, long logEnd, long maxMs) {
+        Sample now = new Sample(nowMs, logEnd);
+        Sample reached = base;
+        while (!unreached.isEmpty() && unreached.getFirst().logEnd() <= offset) {
+            reached = unreached.removeFirst();
+        }
+        if (logEnd <= offset) {
+            reached = now;
+        } else if (unreached.isEmpty() || nowMs - unreached.getLast().atMs() >= maxMs / SAMPLES_PER_LIMIT) {
+            unreached.addLast(now);
+            if (unreached.size() > SAMPLES_PER_LIMIT + 1) {
+                unreached.removeFirst(); // older than the limit, so it could admit nothing
+            }
+        }
+        base = reached;
+        return reached != null && reached.logEnd() <= offset;
+    }
+
+    Exposure exposure(long nowMs) {
+        Sample present = base;
+        return present == null
+                ? new Exposure(-1, Math.max(0, nowMs - createdMs))
+                : new Exposure(Math.max(0, nowMs - present.atMs()), -1);
+    }
+}

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka.rpo;
+
+import io.kmirrord.bridge.rpo.Confirmations;
+import io.kmirrord.bridge.rpo.Confirmations.Position;
+import io.kmirrord.bridge.rpo.Confirmations.Standing;
+import io.kmirrord.bridge.rpo.Confirmations.Status;
+import io.kmirrord.bridge.rpo.Exposure;
+import io.kmirrord.bridge.rpo.Limit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+
+/** The RPO limits of the cluster, and the admission of the partitions that this broker leads. Thread-safe; one thread loads. */
+public final class RpoGate {
+    private record Limited(Limit limit, Map<Integer, Admission> partitions) {}
+
+    /**
+     * A leader's log.
+     *
+     * @param atMs read before {@code logEnd}
+     * @param commonEnd the highest offset that the destination can share with it, by their leader epochs
+     */
+    record LeaderLog(int leaderEpoch, long atMs, long logEnd, long commonEnd) {}
+
+    private final LongSupplier clockMs;
+    private volatile Map<Uuid, Limited> topics = Map.of();
+    private volatile long highestAttempt;
+
+    /** Creates a gate without limits. The clock must be monotonic. */
+    public RpoGate(LongSupplier clockMs) {
+        this.clockMs = clockMs;
+    }
+
+    /**
+     * Applies the stored limits, and returns the topics whose limit is new or different.
+     *
+     * @param topicOfKey returns null for a config key that names no existing topic
+     * @param problems takes one line per value that cannot be read
+     */
+    public Set<Uuid> load(
+            Map<String, String> configs, Function<String, @Nullable Uuid> topicOfKey, List<String> problems) {
+        Map<Uuid, Limited> next = new HashMap<>();
+        Map<String, Limit> parsed = new HashMap<>();
+        Set<Uuid> changed = new HashSet<>();
+        configs.forEach((key, text) -> {
+            Uuid topicId = key.startsWith(Limit.CONFIG_PREFIX) ? topicOfKey.apply(key) : null;
+            if (topicId == null) {
+                return;
+            }
+            Limit limit = parsed.computeIfAbsent(text, Limit::stored);
+            if (limit.equals(Limit.UNREADABLE)) {
+                problems.add("topic " + topicId + " rejects writes because its RPO limit '" + text
+                        + "' cannot be read; run `mirrorctl rpo release " + limit.mirror() + " --force`");
+            }
+            if (limit.step() != Limit.Step.RELEASED) {
+                Limited before = topics.get(topicId);
+                next.put(
+                        topicId,
+                        new Limited(
+                                limit,
+                                before != null && before.limit().belongsTo(limit.mirror(), limit.destination())
+                                        ? before.partitions()
+                                        : new ConcurrentHashMap<>()));
+                if (before == null || !before.limit().equals(limit)) {
+                    changed.add(topicId);
+                }
+            }
+        });
+        highestAttempt =
+                parsed.values().stream().mapToLong(Limit::attempt).max().orElse(0);
+        topics = next;
+        return changed;
+    }
+
+    public boolean isEmpty() {
+        return topics.isEmpty();
+    }
+
+    /** Returns whether a topic has an enforced limit. Writes to other topics run no further code of this package. */
+    public boolean enforces(Uuid topicId) {
+        Limited topic = topics.get(topicId);
+        return topic != null && topic.limit().isEnforced();
+    }
+
+    /** Returns the error message for a client's records; null if they are admitted. */
+    public @Nullable String rejection(Uuid topicId, TopicPartition partition, int leaderEpoch) {
+        Limited topic = topics.get(topicId);
+        if (topic == null || !topic.limit().isEnforced()) {
+            return null;
+        }
+        Limit limit = topic.limit();
+        Admission admission = topic.partitions().get(partition.partition());
+        if (admission != null
+                && admission.leaderEpoch() == leaderEpoch
+                && admission.admits(clockMs.getAsLong(), limit.maxMs())) {
+            return null;
+        }
+        return "topic '" + partition.topic() + "' has an RPO limit of " + limit.maxMs() / 1_000 + " s, and mirror '"
+                + limit.mirror() + "' on cluster " + limit.destination()
+                + " has not confirmed its records; retry. If this continues, run `mirrorctl list` on both clusters";
+    }
+
+    Standing confirm(Confirmations from, String principal, Position position, LeaderLog log) {
+        Limited topic = topics.get(id(position.topicId()));
+        if (topic == null || !topic.limit().belongsTo(from.mirror(), from.destination())) {
+            return Standing.of(Status.NO_LIMIT);
+        }
+        Limit limit = topic.limit();
+        if (!limit.principals().contains(principal)) {
+            return Standing.of(Status.WRONG_PRINCIPAL);
+        }
+        Admission admission = admission(topic, position.partition(), log.leaderEpoch());
+        if (admission.leaderEpoch() != log.leaderEpoch()) {
+            return Standing.of(Status.NOT_LEADER);
+        }
+        boolean confirmed = position.offset() >= 0
+                && position.offset() <= log.commonEnd()
+                && admission.confirm(position.offset(), log.atMs(), log.logEnd(), limit.maxMs());
+        return new Standing(
+                confirmed ? Status.CONFIRMED : Status.UNCONFIRMED,
+                limit.attempt(),
+                limit.isEnforced(),
+                admission.exposure(nowMs()));
+    }
+
+    Exposure exposure(Uuid topicId, int partition, int leaderEpoch) {
+        Limited topic = topics.get(topicId);
+        return topic == null
+                ? Exposure.NONE
+                : admission(topic, partition, leaderEpoch).exposure(nowMs());
+    }
+
+    private Admission admission(Limited topic, int partition, int leaderEpoch) {
+        return topic.partitions()
+                .compute(
+                        partition,
+                        (key, present) -> present == null || present.leaderEpoch() < leaderEpoch
+                                ? new Admission(leaderEpoch, nowMs())
+                                : present);
+    }
+
+    void forEach(BiConsumer<Uuid, Limit> action) {
+        topics.forEach((topicId, topic) -> action.accept(topicId, topic.limit()));
+    }
+
+    long highestAttempt() {
+        return highestAttempt;
+    }
+
+    long nowMs() {
+        return clockMs.getAsLong();
+    }
+
+    static Uuid id(UUID id) {
+        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka.rpo;
+
+import io.kmirrord.bridge.rpo.Confirmations;
+import io.kmirrord.bridge.rpo.Confirmations.Position;
+import io.kmirrord.bridge.rpo.Confirmations.Standing;
+import io.kmirrord.bridge.rpo.Confirmations.Status;
+import io.kmirrord.bridge.rpo.Exposure;
+import io.kmirrord.bridge.wire.Response;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import kafka.cluster.Partition;
+import kafka.server.ReplicaManager;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
+import org.apache.kafka.image.TopicImage;
+import org.apache.kafka.image.TopicsImage;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.jspecify.annotations.Nullable;
+import scala.Option;
+
+/** Connects the {@link RpoGate} to the partitions that the broker leads. Thread-safe. */
+public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replicaManager) {
+    /**
+     * Returns the response to an OffsetForLeaderEpoch request that carries {@link Confirmations}; null for an ordinary one.
+     *
+     * @throws IllegalArgumentException if they are malformed
+     */
+    public @Nullable AbstractResponse respond(AbstractRequest request, String principal) {
+        for (RawTaggedField field : request.data().unknownTaggedFields()) {
+            if (field.tag() == Confirmations.TAG) {
+                Confirmations from = Confirmations.parse(field.data());
+                List<Standing> standings = from.positions().stream()
+                        .map(one -> confirm(from, principal, one))
+                        .toList();
+                OffsetForLeaderEpochResponseData data = new OffsetForLeaderEpochResponseData();
+                data.unknownTaggedFields()
+                        .add(new RawTaggedField(
+                                Confirmations.TAG, new Confirmations.Receipt(principal, standings).toBytes()));
+                return new OffsetsForLeaderEpochResponse(data);
+            }
+        }
+        return null;
+    }
+
+    private Standing confirm(Confirmations from, String principal, Position position) {
+        TopicImage topic = topics.getTopic(RpoGate.id(position.topicId()));
+        Partition partition = topic == null ? null : local(topic, position.partition());
+        RpoGate.LeaderLog log = partition == null ? null : read(partition, position.lastEpoch());
+        return log == null ? Standing.of(Status.NOT_LEADER) : gate.confirm(from, principal, position, log);
+    }
+
+    /** Takes no lock of the partition: an unchanged leader epoch shows that all values belong to one leadership. */
+    private RpoGate.@Nullable LeaderLog read(Partition partition, int lastEpoch) {
+        int leaderEpoch = partition.getLeaderEpoch();
+        Option<UnifiedLog> led = partition.leaderLogIfLocal();
+        if (led.isEmpty()) {
+            return null;
+        }
+        long atMs = gate.nowMs();
+        long logEnd = led.get().logEndOffset();
+        long commonEnd = lastEpoch < 0
+                ? logEnd
+                : led.get()
+                        .endOffsetForEpoch(lastEpoch)
+                        .filter(end -> end.epoch() == lastEpoch)
+                        .map(end -> end.offset())
+                        .orElse(-1L);
+        return partition.getLeaderEpoch() == leaderEpoch
+                ? new RpoGate.LeaderLog(leaderEpoch, atMs, logEnd, commonEnd)
+                : null;
+    }
+
+    /** Serves DESCRIBE_RPO_LIMITS; {@code viewOffset} must be read before the topics. */
+    public Response.RpoLimits describe(long viewOffset) {
+        List<Response.LimitedTopic> limited = new ArrayList<>();
+        gate.forEach((topicId, limit) -> {
+            TopicImage topic = topics.getTopic(topicId);
+            if (topic != null) {
+                UUID id = new UUID(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits());
+                limited.add(new Response.LimitedTopic(id, topic.name(), limit.toText(), exposure(topic)));
+            }
+        });
+        return new Response.RpoLimits(viewOffset, gate.highestAttempt(), limited);
+    }
+
+    private Exposure exposure(TopicImage topic) {
+        Exposure worst = Exposure.NONE;
+        for (int number : topic.partitions().keySet()) {
+            Partition partition = local(topic, number);
+            if (partition != null && partition.isLeader()) {
+                worst = worst.worst(gate.exposure(topic.id(), number, partition.getLeaderEpoch()));
+            }
+        }
+        return worst;
+    }
+
+    private @Nullable Partition local(TopicImage topic, int number) {
+        Option<Partition> found = replicaManager.onlinePartition(new TopicPartition(topic.name(), number));
+        return found.isDefined() && found.get().topicId().contains(topic.id()) ? found.get() : null;
+    }
+}
