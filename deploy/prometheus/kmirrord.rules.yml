@@ -44,6 +44,34 @@ groups:
             command that completes it
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordswitchoverunfinished
 
+      - alert: KmirrordRpoAtRisk
+        expr: max by (cluster, mirror) (kmirrord_findings{code="RPO_AT_RISK"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Mirror {{ $labels.mirror }} has used half of an RPO limit: restore replication before the source rejects writes
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordrpoatrisk
+
+      - alert: KmirrordRpoExceeded
+        expr: max by (cluster, mirror) (kmirrord_findings{code="RPO_EXCEEDED"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The source of mirror {{ $labels.mirror }} rejects writes because of an RPO limit. mirrorctl list names the topics
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordrpoexceeded
+
+      - alert: KmirrordRpoNotInForce
+        expr: max by (cluster, mirror) (kmirrord_findings{code="RPO_NOT_IN_FORCE"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            An RPO limit of mirror {{ $labels.mirror }} is not in force: run mirrorctl rpo set again, or release it
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordrponotinforce
+
       - alert: KmirrordPartitionsFailed
         expr: >-
           sum by (cluster, mirror) (kmirrord_findings{code="PARTITION_FAILED"}) > 0

@@ -135,6 +135,51 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordSwitchoverUnfinished",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
+  - name: KmirrordRpoAtRisk
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="RPO_AT_RISK",reason="ON_SOURCE",mirror="west",instance="e1:9464"}'
+        values: '_ _ 1x10'
+    promql_expr_test:
+      - eval_time: 1m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 2m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordRpoAtRisk",alertstate="firing",mirror="west",severity="critical"}'
+            value: 1
+
+  - name: KmirrordRpoExceeded
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="RPO_EXCEEDED",reason="ON_SOURCE",mirror="west",instance="e1:9464"}'
+        values: '_ _ 1x10'
+    promql_expr_test:
+      - eval_time: 1m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 2m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordRpoExceeded",alertstate="firing",mirror="west",severity="critical"}'
+            value: 1
+
+  - name: KmirrordRpoNotInForce
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="RPO_NOT_IN_FORCE",reason="NOT_PROVEN",mirror="west",instance="e1:9464"}'
+        values: '_ _ 1x10'
+    promql_expr_test:
+      - eval_time: 6m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 7m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordRpoNotInForce",alertstate="firing",mirror="west",severity="warning"}'
+            value: 1
+
   - name: KmirrordPartitionsFailed
     interval: 1m
     input_series:

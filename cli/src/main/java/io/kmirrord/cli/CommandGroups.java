@@ -19,7 +19,7 @@ public final class CommandGroups {
     public static final List<Group> ALL = List.of(
             new Group(
                     "Set up mirrors", List.of("create", "check", "config", "apply", "export", "migrate-mm2", "delete")),
-            new Group("Control replication", List.of("start", "pause", "resume", "recover", "sync", "stop")),
+            new Group("Control replication", List.of("start", "pause", "resume", "recover", "sync", "rpo", "stop")),
             new Group("Monitor", List.of("list", "describe", "lag", "explain", "history", "diff", "verify")),
             new Group(
                     "Fail over and switch over",

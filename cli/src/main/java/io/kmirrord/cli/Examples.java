@@ -120,6 +120,17 @@ final class Examples {
                     "Preview the deletion of salvages older than 30 days",
                     "salvage prune west --older-than 30d --dry-run"),
             new Example("salvage prune", "Delete one salvage", "salvage prune west orders-1/17-7-2"),
+            new Example(
+                    "rpo",
+                    "Lose at most 60 s of a topic in a failover",
+                    "rpo set west --cluster east --topics payments --max 60s"),
+            new Example(
+                    "rpo set",
+                    "Lose at most 60 s of a topic in a failover",
+                    "rpo set west --cluster east --topics payments --max 60s"),
+            new Example(
+                    "rpo release", "Remove the limit of a topic", "rpo release west --cluster east --topics payments"),
+            new Example("rpo release", "Reopen west after east was lost", "rpo release west --cluster west --force"),
             new Example("state", "Back up the state topic", "state export state.jsonl"),
             new Example("state export", "Back up the state topic", "state export state.jsonl"),
             new Example("state import", "Restore a backup while the daemons are stopped", "state import state.jsonl"));

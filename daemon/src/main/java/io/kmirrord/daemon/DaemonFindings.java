@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
+import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -89,13 +90,16 @@ final class DaemonFindings {
         return evidence;
     }
 
-    /** Returns the findings about the switchovers away from this cluster, by the name of the other cluster's mirror. */
+    /** Returns the findings about the switchovers away from this cluster and its RPO limits, by the name of the other cluster's mirror. */
     static Map<String, List<Finding>> ofHolds(StateView view, int nodeId) {
         RecordValue.Heartbeat own = view.heartbeats().get(nodeId);
         Map<String, List<Finding>> findings = new HashMap<>();
         UnfinishedSwitchover.of(view, own == null ? List.of() : own.holds())
                 .forEach(one -> findings.computeIfAbsent(one.held().mirror(), mirror -> new ArrayList<>())
                         .add(one.finding()));
+        RpoEvidence.onSource(view, node -> node == nodeId)
+                .forEach((mirror, more) -> findings.computeIfAbsent(mirror, key -> new ArrayList<>())
+                        .addAll(more));
         return findings;
     }
 

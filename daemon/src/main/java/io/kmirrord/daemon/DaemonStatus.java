@@ -45,6 +45,7 @@ final class DaemonStatus implements MetricsSource {
     private volatile Supplier<Map<String, ClientCertificate>> ofSources = Map::of;
 
     private volatile Supplier<List<String>> sourceNotes = List::of;
+    private volatile Supplier<Map<String, Double>> rpoUsed = Map::of;
     private volatile List<String> directoryProblems = List.of();
 
     /** @param certificate that the destination is shown */
@@ -82,6 +83,10 @@ final class DaemonStatus implements MetricsSource {
         sourceNotes = current;
     }
 
+    void rpoUsed(Supplier<Map<String, Double>> current) {
+        rpoUsed = current;
+    }
+
     void directoryProblems(List<String> atStartup) {
         directoryProblems = List.copyOf(atStartup);
     }
@@ -106,7 +111,8 @@ final class DaemonStatus implements MetricsSource {
                                 bridge(),
                                 stateTopic(),
                                 certificates(),
-                                led.findings()));
+                                led.findings(),
+                                rpoUsed.get()));
     }
 
     private Map<String, ClientCertificate> certificates() {

@@ -16,6 +16,9 @@ import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.partition.EngineParts;
 import io.kmirrord.daemon.partition.LocalLeadership;
 import io.kmirrord.daemon.replication.Limits;
+import io.kmirrord.daemon.rpo.RpoDestination;
+import io.kmirrord.daemon.rpo.RpoParts;
+import io.kmirrord.daemon.rpo.RpoSource;
 import io.kmirrord.daemon.salvage.FreeSpace;
 import io.kmirrord.daemon.salvage.SalvageInventory;
 import io.kmirrord.daemon.salvage.SalvageStore;
@@ -48,6 +51,7 @@ final class RunningDaemon implements AutoCloseable {
     private final Coordination coordination;
     private final NodeRequests requests;
     private final Verifier verifier;
+    private final RpoDestination rpo;
 
     /** Starts; nothing is led before the first leadership is reported. */
     RunningDaemon(
@@ -117,6 +121,8 @@ final class RunningDaemon implements AutoCloseable {
         new SourceChecks(sources, coordination.starts(), config.destination().stateTopic(), System::currentTimeMillis)
                 .start(requests);
         HoldService.start(requests, coordination.controller(), config.runtime().backoff(), System::currentTimeMillis);
+        rpo = startRpo(
+                new RpoParts(topic, writer, hello.nodeId(), config.runtime().backoff()), sources, status);
         topic.listen(requests);
         verifier = new Verifier(new Verifier.Parts(
                 topic,
@@ -134,6 +140,15 @@ final class RunningDaemon implements AutoCloseable {
         new Reporter(node, engine::statuses, progress, earlier::read, hello.nodeId())
                 .start(config.runtime().summaryInterval());
         node.repeat(() -> endIfFenced(hello.nodeId(), fatal), FENCED_POLL);
+    }
+
+    private RpoDestination startRpo(RpoParts parts, ProfiledSources sources, DaemonStatus status) {
+        RpoSource source = new RpoSource(parts, coordination.controller());
+        source.start(requests);
+        status.rpoUsed(source::used);
+        RpoDestination destination = new RpoDestination(parts, sources, engine::statuses);
+        destination.start(requests);
+        return destination;
     }
 
     private void endIfFenced(int nodeId, Consumer<String> fatal) {
@@ -154,6 +169,7 @@ final class RunningDaemon implements AutoCloseable {
         verifier.close();
         coordination.close();
         requests.close();
+        rpo.close();
         engine.close();
         writer.close();
         progress.close();

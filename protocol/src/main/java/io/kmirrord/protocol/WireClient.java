@@ -33,6 +33,14 @@ public interface WireClient extends AutoCloseable {
     CompletableFuture<Map<TopicPartition, EpochEnd>> endOffsetsForEpoch(Map<TopicPartition, EpochQuery> partitions);
 
     /**
+     * Sends bytes to an agent in a broker, as a tagged field of an OffsetForLeaderEpoch request without topics. Does not retry.
+     *
+     * @param brokerId a broker known from metadata, of Kafka 2.8 or later
+     * @return the response's field with the same tag; empty if the broker ignored the tag
+     */
+    CompletableFuture<Optional<byte[]>> exchange(int brokerId, int tag, byte[] payload);
+
+    /**
      * Opens a fetch session with its own connection.
      *
      * @param brokerId a broker known from metadata or a leader hint

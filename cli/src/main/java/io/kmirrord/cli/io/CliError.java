@@ -68,6 +68,10 @@ public enum CliError {
             "pass --cluster NAME and --peer NAME; docs/mirrorctl.md explains how to define them"),
 
     BAD_CLIENTS(1019, "cannot move the clients of %s: %s", "correct --move-listener or --move-principal, then retry"),
+    BAD_RPO(
+            1020,
+            "cannot enforce an RPO limit of '%s'; accepted: whole seconds from 5s to 24h",
+            "correct --max; a limit of 0, which would be synchronous replication, is not supported"),
     UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
     MIRROR_EXISTS(
             2002,
@@ -182,6 +186,14 @@ public enum CliError {
             2041,
             "cannot run %s on mirror '%s': a consistent failover is in progress for %s",
             "run `mirrorctl failover {2:MIRROR} --consistent` with the same topics to wait for it"),
+    RPO_LIMITED(
+            2050,
+            "cannot %s mirror '%s': the source would reject writes to these topics, which have an RPO limit: %s",
+            "select other topics, or run `mirrorctl rpo release {2:MIRROR}` for them first"),
+    RPO_FAILED(
+            2051,
+            "%s of mirror '%s' failed, and %s: %s",
+            "resolve the cause and run the command again; `mirrorctl list` shows the limits, and `mirrorctl rpo release {2:MIRROR}` removes them"),
     NOT_AUTHORIZED(
             3001,
             "not authorized: %s",

@@ -6,6 +6,7 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Reason;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Plural;
+import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -15,7 +16,9 @@ import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A mirror to delete.
@@ -71,11 +74,14 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
                 .keySet()
                 .forEach(id -> records.add(
                         new StateRecord(new RecordKey.Verification(id.mirror(), id.topicId(), id.partition()), null)));
+        Set<String> limited = view.rpoLimits(mirror).keySet();
+        limited.forEach(topic -> records.add(new StateRecord(new RecordKey.RpoLimit(mirror, topic), null)));
         return new Plan(
                 List.of("delete mirror " + mirror),
                 records,
                 List.of(),
-                notes(facts.topics().size()));
+                Stream.concat(notes(facts.topics().size()).stream(), RpoEffects.closing(view, mirror, limited).stream())
+                        .toList());
     }
 
     private static List<String> notes(int topics) {

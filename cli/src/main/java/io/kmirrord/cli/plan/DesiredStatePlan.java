@@ -4,6 +4,7 @@ package io.kmirrord.cli.plan;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Plural;
+import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
@@ -47,6 +48,16 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
         var topics = matching(facts, patterns);
         if (verb == DesiredStateVerb.PROMOTE || verb == DesiredStateVerb.SWITCHOVER) {
             ConsistentPlan.requireFinished(verb, facts, topics);
+        }
+        if (verb == DesiredStateVerb.PAUSE) {
+            RpoEffects.requireNone(
+                    view,
+                    mirror,
+                    topics.stream()
+                            .filter(one -> one.state() != Desired.STOPPED)
+                            .map(StateView.DesiredTopic::topic)
+                            .toList(),
+                    "pause");
         }
         List<String> abandoned = new ArrayList<>();
         var steps = new ArrayList<String>();
@@ -104,6 +115,10 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
                 steps.add("withdraw " + Plural.of(withdrawn.size(), "pending start request"));
                 writes.addAll(withdrawn);
             }
+        }
+        if (verb.stops()) {
+            RpoEffects.closing(view, mirror, goals.stream().map(Goal::topic).toList())
+                    .ifPresent(notes::add);
         }
         var definition = facts.definition();
         if (noTopics

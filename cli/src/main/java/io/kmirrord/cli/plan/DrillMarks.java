@@ -2,6 +2,7 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -32,6 +33,7 @@ public final class DrillMarks {
             return removed(
                     mirror, stopping.stream().filter(recorded::containsKey).toList());
         }
+        RpoEffects.requireNone(view, mirror, stopping, "drill");
         Map<String, StateView.DesiredTopic> topics = view.topics(mirror);
         List<String> followed = MirrorSnapshot.definition(view, mirror).started().stream()
                 .filter(text -> !topics.containsKey(text))

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Output of {@code list}. Immutable. */
-public record ListReport(List<Row> mirrors, List<SwitchoverReport> unfinishedSwitchovers, List<String> movedClients)
+public record ListReport(
+        List<Row> mirrors, List<SwitchoverReport> unfinishedSwitchovers, List<String> movedClients, RpoLimitsReport rpo)
         implements Report {
 
     /**
@@ -34,7 +35,8 @@ public record ListReport(List<Row> mirrors, List<SwitchoverReport> unfinishedSwi
             List<FindingReport> findings,
             @JsonIgnore String problem) {}
 
-    public static ListReport of(List<MirrorReport> mirrors, List<SwitchoverReport> switchovers, List<String> moved) {
+    public static ListReport of(
+            List<MirrorReport> mirrors, List<SwitchoverReport> switchovers, List<String> moved, RpoLimitsReport rpo) {
         return new ListReport(
                 mirrors.stream()
                         .map(mirror -> new Row(
@@ -49,12 +51,13 @@ public record ListReport(List<Row> mirrors, List<SwitchoverReport> unfinishedSwi
                                 Verdict.problemsAndUrgentRemedies(mirror)))
                         .toList(),
                 switchovers,
-                moved);
+                moved,
+                rpo);
     }
 
     @Override
     public String print() {
-        return SwitchoverReport.after(table(), unfinishedSwitchovers, movedClients);
+        return SwitchoverReport.after(rpo.after(table()), unfinishedSwitchovers, movedClients);
     }
 
     private String table() {

@@ -12,11 +12,13 @@ import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.progress.GoalCheck;
+import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ChangeReport.Phase;
 import io.kmirrord.cli.report.HistoryReport;
+import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -143,6 +145,7 @@ record Change(
         var phase = GoalCheck.ended(results) ? Phase.ENDED : Phase.OUT_OF_TIME;
         var shown = new TreeMap<>(details);
         var recorded = new TreeMap<String, String>();
+        Map<String, String> bounds = Map.of();
         if (plan.goals().stream().anyMatch(goal -> goal.desired() == Desired.STOPPED)) {
             Set<String> topics = plan.goals().stream().map(Goal::topic).collect(Collectors.toSet());
             var progress = destination.progressAtHand(mirror, topics::contains);
@@ -155,6 +158,14 @@ record Change(
                 shown.put(StopDetails.LOSS, loss);
                 recorded.put(StopDetails.LOSS, loss);
                 shown.putAll(stopped.older());
+                // A topic that was deleted on the destination counts as done, but has none of its records.
+                Set<String> incomplete = results.stream()
+                        .filter(one ->
+                                one.arrived() != GoalStatus.YES || one.partition() == PartitionResult.WHOLE_TOPIC)
+                        .map(PartitionResult::topic)
+                        .collect(Collectors.toSet());
+                bounds = destination.read(view -> RpoEffects.bounds(view, mirror, topics, incomplete));
+                recorded.putAll(bounds);
             }
             if (stopped.missing() > 0) {
                 shown.put(StopDetails.MISSING, Long.toString(stopped.missing()));
@@ -170,7 +181,8 @@ record Change(
                 shown.put(CutDetails.RECORDS, cut.summary(mirror));
             }
         }
-        ChangeReport reviewed = review.apply(report(plan, phase, results, shown));
+        ChangeReport reviewed =
+                review.apply(report(plan, phase, results, shown).with(RpoEffects.conditions(bounds), bounds));
         for (String key : List.of(ChangeReport.LEFT_BEHIND, ChangeReport.RECOVERY_POINT, ChangeReport.NOT_CONSISTENT)) {
             Optional.ofNullable(reviewed.details().get(key)).ifPresent(value -> recorded.put(key, value));
         }

@@ -9,6 +9,7 @@ import io.kmirrord.cli.failback.OlderRecords;
 import io.kmirrord.cli.failback.ReverseMirror;
 import io.kmirrord.cli.failback.Side;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
@@ -127,6 +128,28 @@ final class ClusterPair implements AutoCloseable {
     OlderRecords older(Direction direction) {
         return OlderRecords.of(
                 direction, starts(direction, direction.active()), starts(direction, direction.returned()));
+    }
+
+    /** Returns a warning for each mirror whose RPO limits end with the reversal. */
+    List<String> rpoWarnings(Direction direction, ReverseMirror reverse) {
+        Set<String> reversed = new TreeSet<>(direction.topics());
+        direction.started().forEach(goal -> reversed.add(goal.topic()));
+        return of(direction.active())
+                .change(state -> state.read(view -> direction.active().mirrors().stream()
+                        .filter(one -> direction
+                                .returned()
+                                .clusterId()
+                                .equals(one.definition().sourceClusterId()))
+                        .flatMap(one -> RpoEffects.reversed(
+                                view,
+                                one.mirror(),
+                                one.topics().keySet().stream()
+                                        .filter(topic -> reversed.contains(one.sourceName(topic)))
+                                        .toList(),
+                                direction.returned().name(),
+                                reverse.name())
+                                .stream())
+                        .toList()));
     }
 
     private Map<TopicPartition, Long> starts(Direction direction, Side side) {

@@ -6,6 +6,8 @@ import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -64,11 +66,12 @@ final class FailbackCommand extends MirrorVerb {
             plan.requireConsent(consent);
             agreement.require(this, VERB, plan.steps());
             PairedCluster cluster = pair.of(plan.direction().returned());
-            return cluster.change(returned -> reverse(cluster, returned, plan));
+            List<String> warnings = pair.rpoWarnings(plan.direction(), plan.reverse());
+            return cluster.change(returned -> reverse(cluster, returned, plan, warnings));
         }
     }
 
-    private int reverse(PairedCluster cluster, Destination returned, FailbackPlan plan) {
+    private int reverse(PairedCluster cluster, Destination returned, FailbackPlan plan, List<String> warnings) {
         Reversal reversal = new Reversal(this, VERB, change, returned, plan.reverse());
         if (plan.reverse().create().isPresent() && !reversal.check()) {
             return ExitCode.REFUSED;
@@ -76,7 +79,11 @@ final class FailbackCommand extends MirrorVerb {
         if (change.waits() && !confirmConsumers && !plan.consumersInTheWay().isEmpty()) {
             awaitConsumers(cluster, returned, plan);
         }
-        return reversal.start(plan.direction().started(), plan.divergence().written(), confirmConsumers, plan::review);
+        return reversal.start(
+                plan.direction().started(),
+                plan.divergence().written(),
+                confirmConsumers,
+                report -> plan.review(report).with(warnings, Map.of()));
     }
 
     /**

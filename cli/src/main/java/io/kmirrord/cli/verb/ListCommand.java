@@ -4,6 +4,7 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.report.ListReport;
+import io.kmirrord.cli.report.RpoLimitsReport;
 import io.kmirrord.cli.report.SwitchoverReport;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -17,7 +18,11 @@ final class ListCommand extends ClusterVerb {
         try (var destination = openReadable(Optional.empty())) {
             Heartbeats heartbeats = heartbeats(destination);
             var mirrors = Snapshot.withoutRates(destination, heartbeats);
-            print(ListReport.of(mirrors, destination.read(SwitchoverReport::of), heartbeats.moved()));
+            print(ListReport.of(
+                    mirrors,
+                    destination.read(SwitchoverReport::of),
+                    heartbeats.moved(),
+                    destination.read(RpoLimitsReport::of)));
             destination.warnings().forEach(warning -> note("warning: " + warning));
             return ExitCode.OK;
         }

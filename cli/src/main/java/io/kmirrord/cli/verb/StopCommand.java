@@ -12,6 +12,7 @@ import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Set;
@@ -57,6 +58,10 @@ class StopCommand extends DesiredStateCommand {
                 verb.toString(),
                 destination,
                 effect(names, loss(destination, mirror, Set.copyOf(names)))
+                        + destination
+                                .read(view -> RpoEffects.closing(view, mirror, names))
+                                .map(text -> System.lineSeparator() + "Warning: " + text)
+                                .orElse("")
                         + (drilled.isEmpty() ? "" : System.lineSeparator() + "Warning: " + DrillMarks.converts(drilled))
                         + (abandoned.isEmpty()
                                 ? ""

@@ -345,6 +345,7 @@ final class SwitchoverRun {
         details.putAll(older.details());
         notes.addAll(older.notes());
         notes.addAll(reverse.notes());
+        notes.addAll(incomplete(() -> pair.rpoWarnings(planned.direction(), reverse)));
         notes.add(
                 clients.isEmpty()
                         ? "running clients stay on " + pair.peer().name()

@@ -42,6 +42,14 @@ public final class Verbs {
             synopsisSubcommandLabel = "COMMAND")
     static final class Salvage {}
 
+    @Command(
+            name = "rpo",
+            description = "Sets and releases enforced RPO limits.",
+            mixinStandardHelpOptions = true,
+            versionProvider = VersionProvider.class,
+            synopsisSubcommandLabel = "COMMAND")
+    static final class Rpo {}
+
     /** Returns a command whose class serves more than one name. */
     static CommandLine named(ClusterVerb command, String name, String... description) {
         var line = new CommandLine(command);
@@ -115,6 +123,7 @@ public final class Verbs {
         all.put("failback", FailbackCommand::new);
         all.put("end-drill", EndDrillCommand::new);
         all.put("sync", SyncCommand::new);
+        all.put("rpo", () -> group(new Rpo(), new RpoSetCommand(), new RpoReleaseCommand()));
         all.put(
                 "salvage",
                 () -> group(

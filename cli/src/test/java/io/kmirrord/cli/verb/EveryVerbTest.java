@@ -48,6 +48,8 @@ final class EveryVerbTest {
             "recover west",
             "promote west --quiet-period 1ms",
             "sync west",
+            "rpo set west --cluster east --peer north --max 60s",
+            "rpo release west --cluster east --peer north",
             "verify west",
             "apply -f ../docs/examples/mirrors.yaml",
             "export west",
@@ -99,7 +101,7 @@ final class EveryVerbTest {
     /** Returns the name of the command of a line. */
     private static String verb(String line) {
         var words = line.split(" ", -1);
-        return Set.of("plan", "salvage", "state").contains(words[0]) ? words[0] + " " + words[1] : words[0];
+        return Set.of("plan", "rpo", "salvage", "state").contains(words[0]) ? words[0] + " " + words[1] : words[0];
     }
 
     private static Run run(FakeCluster cluster, String line) {

@@ -108,6 +108,16 @@ public final class ControllerCalls {
         return calls.send(request, Response.Written.class);
     }
 
+    /** Writes an RPO limit, given in its stored form. */
+    public CompletableFuture<Response.Written> putRpoLimit(String limit, List<UUID> topicIds) {
+        return calls.send(new Request.PutRpoLimit(limit, topicIds), Response.Written.class);
+    }
+
+    /** Returns the RPO limits as the local broker sees them. */
+    public CompletableFuture<Response.RpoLimits> describeRpoLimits() {
+        return calls.send(new Request.DescribeRpoLimits(), Response.RpoLimits.class);
+    }
+
     /** Returns the holds as the local broker sees them. */
     public CompletableFuture<Response.Holds> describeHolds(List<UUID> topicIds) {
         return calls.send(new Request.DescribeHolds(topicIds), Response.Holds.class);

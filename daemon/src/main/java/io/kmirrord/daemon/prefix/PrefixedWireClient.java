@@ -107,6 +107,11 @@ public final class PrefixedWireClient implements WireClient {
     }
 
     @Override
+    public CompletableFuture<Optional<byte[]>> exchange(int brokerId, int tag, byte[] payload) {
+        return source.exchange(brokerId, tag, payload);
+    }
+
+    @Override
     public FetchSession openSession(int brokerId, FetchOptions options) {
         return fetches.of(source.openSession(brokerId, options));
     }

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -52,6 +53,8 @@ public final class FakeSource implements WireClient {
     private volatile boolean overQuota;
 
     private int failing;
+    private BiFunction<Integer, byte[], CompletableFuture<Optional<byte[]>>> agent =
+            (broker, payload) -> CompletableFuture.completedFuture(Optional.empty());
     boolean stalled;
     int restarts;
     private Errors epochError = Errors.NONE;
@@ -94,6 +97,16 @@ public final class FakeSource implements WireClient {
 
     public synchronized void metadata(ClusterMetadata answer) {
         metadata = answer;
+    }
+
+    /** Sets the responses to {@link #exchange}, by broker id and payload. */
+    public synchronized void agent(BiFunction<Integer, byte[], CompletableFuture<Optional<byte[]>>> responses) {
+        agent = responses;
+    }
+
+    @Override
+    public synchronized CompletableFuture<Optional<byte[]>> exchange(int brokerId, int tag, byte[] payload) {
+        return agent.apply(brokerId, payload);
     }
 
     /** What metadata is refused with from now on; null: it is answered. */

@@ -7,6 +7,7 @@ import io.kmirrord.protocol.net.MessageCall;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ApiMessageType;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetFor
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopicCollection;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /** OffsetsForLeaderEpoch at one leader, as a consumer (needs Describe on the topic only). Thread-safe. */
 final class EpochEndLookup implements LeaderLookup.Question<EpochQuery, EpochEnd> {
@@ -24,6 +26,8 @@ final class EpochEndLookup implements LeaderLookup.Question<EpochQuery, EpochEnd
 
     /** The first version that fences by the current leader epoch (Kafka 2.1). */
     private static final int OLDEST = 2;
+
+    private static final int OLDEST_WITH_TAGS = 4;
 
     private final Links links;
     private final Duration timeout;
@@ -45,6 +49,23 @@ final class EpochEndLookup implements LeaderLookup.Question<EpochQuery, EpochEnd
                         OffsetForLeaderEpochResponseData::throttleTimeMs,
                         timeout))
                 .thenApply(EpochEndLookup::read);
+    }
+
+    CompletableFuture<Optional<byte[]>> exchange(int brokerId, int tag, byte[] payload) {
+        OffsetForLeaderEpochRequestData request = request(Map.of());
+        request.unknownTaggedFields().add(new RawTaggedField(tag, payload));
+        return links.broker(brokerId)
+                .send(new MessageCall<>(
+                        ApiMessageType.OFFSET_FOR_LEADER_EPOCH,
+                        OLDEST_WITH_TAGS,
+                        version -> request,
+                        new OffsetForLeaderEpochResponseData(),
+                        OffsetForLeaderEpochResponseData::throttleTimeMs,
+                        timeout))
+                .thenApply(response -> response.unknownTaggedFields().stream()
+                        .filter(field -> field.tag() == tag)
+                        .map(RawTaggedField::data)
+                        .findFirst());
     }
 
     private static OffsetForLeaderEpochRequestData request(Map<TopicPartition, EpochQuery> partitions) {

@@ -82,6 +82,13 @@ public final class NettyWireClient implements WireClient {
         return lookUp(partitions, new EpochEndLookup(links, config.requestTimeout()));
     }
 
+    @Override
+    public CompletableFuture<Optional<byte[]>> exchange(int brokerId, int tag, byte[] payload) {
+        CompletableFuture<Optional<byte[]>> result = new CompletableFuture<>();
+        Futures.pipe(new EpochEndLookup(links, config.requestTimeout()).exchange(brokerId, tag, payload), result);
+        return result;
+    }
+
     private <Q, A> CompletableFuture<Map<TopicPartition, A>> lookUp(
             Map<TopicPartition, Q> partitions, LeaderLookup.Question<Q, A> question) {
         return new LeaderLookup<>(this, resources.nextLoop(), question, config.apiTimeout()).start(partitions);

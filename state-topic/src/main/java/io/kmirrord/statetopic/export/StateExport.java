@@ -4,6 +4,7 @@ package io.kmirrord.statetopic.export;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.StateStats;
@@ -111,7 +112,16 @@ public final class StateExport {
     }
 
     private static boolean isKept(StateRecord record) {
-        return !(record.key() instanceof RecordKey.Magic) && !(record.key() instanceof RecordKey.Heartbeat);
+        return !(record.key() instanceof RecordKey.Magic)
+                && !(record.key() instanceof RecordKey.Heartbeat)
+                && !(record.key() instanceof RecordKey.RpoReport);
+    }
+
+    /** An RPO limit may have been released since the export. */
+    private static StateRecord withoutProof(StateRecord record) {
+        return record.value() instanceof RpoLimit limit
+                ? new StateRecord(record.key(), limit.withProven(false))
+                : record;
     }
 
     private static CompletableFuture<Integer> write(StateWriter writer, List<StateRecord> records) {
@@ -153,7 +163,10 @@ public final class StateExport {
             return new Parsed(
                     header,
                     id(header),
-                    records.stream().filter(StateExport::isKept).toList());
+                    records.stream()
+                            .filter(StateExport::isKept)
+                            .map(StateExport::withoutProof)
+                            .toList());
         } catch (IOException e) {
             throw new StateTopicException(
                     Reason.INVALID,

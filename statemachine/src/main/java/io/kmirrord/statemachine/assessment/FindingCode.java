@@ -5,11 +5,19 @@ package io.kmirrord.statemachine.assessment;
 public enum FindingCode {
     SOURCE_UNREACHABLE(Health.CRITICAL, "to preview a failover, run `mirrorctl plan failover %s`"),
     SWITCHOVER_UNFINISHED(Health.CRITICAL, "run `mirrorctl switchover %s` again, with the same options"),
+    RPO_EXCEEDED(
+            Health.CRITICAL,
+            "restore replication, or fail back if the mirror was failed over. Only if it was not, you can give up the limit: run `mirrorctl rpo release %s --force` on the source"),
     PARTITION_FAILED(Health.CRITICAL, "run `mirrorctl describe %s --failed`"),
     TOPIC_MISSING(Health.CRITICAL, "follow the advice of `mirrorctl describe %s` for each topic, or exclude it"),
     REPLICA_DIFFERS(Health.CRITICAL, "run `mirrorctl verify %s`"),
     UNDER_MIN_ISR(Health.CRITICAL, "start brokers until min.insync.replicas is met; do not lower it"),
     BRIDGE_NOT_LINKED(Health.CRITICAL, "stop the broker, and install a storage bridge that supports its version"),
+    RPO_AT_RISK(
+            Health.WARNING,
+            "restore replication before the source rejects writes; run `mirrorctl describe %s` on the destination"),
+    RPO_NOT_IN_FORCE(
+            Health.WARNING, "run `mirrorctl rpo set %s` again, or `mirrorctl rpo release %s`, for these topics"),
     DAEMON_DOWN(Health.WARNING, "start the daemon on the broker's host, or read its log"),
     NOT_IN_DESIRED_STATE(Health.WARNING, "run `mirrorctl describe %s` for the reason"),
     DRILL_RUNNING(Health.WARNING, "when the drill is over, run `mirrorctl end-drill %s`"),

@@ -15,9 +15,18 @@ import java.util.stream.Stream;
 public final class MirrorReports {
     private static final String DRILL = "drill";
 
-    /** Subjects that report an unfinished operation, and no item that a sync skipped. */
-    static final Map<String, FindingCode> OPERATIONS =
-            Map.of(UnfinishedSwitchover.SUBJECT, FindingCode.SWITCHOVER_UNFINISHED, DRILL, FindingCode.DRILL_RUNNING);
+    /** Subjects that report an unfinished operation or an RPO limit, and no item that a sync skipped. */
+    static final Map<String, FindingCode> OPERATIONS = Map.of(
+            UnfinishedSwitchover.SUBJECT,
+            FindingCode.SWITCHOVER_UNFINISHED,
+            DRILL,
+            FindingCode.DRILL_RUNNING,
+            RpoEvidence.EXCEEDED,
+            FindingCode.RPO_EXCEEDED,
+            RpoEvidence.AT_RISK,
+            FindingCode.RPO_AT_RISK,
+            RpoEvidence.NOT_IN_FORCE,
+            FindingCode.RPO_NOT_IN_FORCE);
 
     private MirrorReports() {}
 
@@ -37,6 +46,7 @@ public final class MirrorReports {
                 view.drilled(mirror).stream()
                         .map(topic -> new Skipped("topic", topic, "DRILL", "is stopped for a drill"))
                         .toList());
+        RpoEvidence.items(view, mirror).forEach((subject, items) -> add(reports, subject, items));
         return reports;
     }
 

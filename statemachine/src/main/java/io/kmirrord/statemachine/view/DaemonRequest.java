@@ -216,6 +216,32 @@ public sealed interface DaemonRequest extends RecordValue {
     }
 
     /**
+     * Write an RPO limit on its source, and wait until the node applies it. If there are no topics, the details of the outcome
+     * have {@link #ATTEMPT}, and each limit of the mirror with its topics as {@code id=name,...}.
+     *
+     * @param limit in its stored form
+     */
+    record RpoRequest(int nodeId, List<UUID> topicIds, String limit, long expiresMs) implements NodeRequest {
+        /** Key among the outcome's details: the highest attempt of all limits. */
+        public static final String ATTEMPT = "attempt";
+
+        public RpoRequest {
+            topicIds = List.copyOf(topicIds);
+        }
+    }
+
+    /** Test that every source broker accepts RPO confirmations. The keys of the outcome's details are the node's principals. */
+    record RpoProbe(int nodeId, long expiresMs) implements NodeRequest {}
+
+    /**
+     * Report the partitions whose source leader has an attempt's RPO limit, and has used less than half of it. The details of
+     * the outcome have their comma-separated numbers, by topic.
+     *
+     * @param enforced whether the leader must also enforce the limit
+     */
+    record RpoCheck(int nodeId, long attempt, boolean enforced, long expiresMs) implements NodeRequest {}
+
+    /**
      * Request to discover new topics and partitions, and to sync groups, configs and ACLs, at once. The
      * outcome's details hold by subject how much is not synced, and by {@code started} and {@code grown} the topics that are.
      */

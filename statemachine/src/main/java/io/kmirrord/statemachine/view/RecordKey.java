@@ -104,6 +104,12 @@ public sealed interface RecordKey {
     /** A topic was failed over as a drill; written by that command before the stop, and removed when the drill ends. */
     record Drill(String mirror, String topic) implements OfMirror {}
 
+    /** The RPO limit of a topic, on the destination. Only {@code mirrorctl} records it as proven; a daemon can withdraw that. */
+    record RpoLimit(String mirror, String topic) implements OfMirror {}
+
+    /** The RPO limits that a node's daemon sees at risk, as part of their source or of their destination. */
+    record RpoReport(int nodeId, boolean onSource) implements RecordKey {}
+
     /** Heartbeat of the daemon beside a node; its own writer. */
     record Heartbeat(int nodeId) implements RecordKey {}
 }

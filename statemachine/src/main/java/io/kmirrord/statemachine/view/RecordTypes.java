@@ -26,6 +26,8 @@ final class RecordTypes {
             entry(RecordKey.SyncReport.class, RecordValue.SyncReport.class),
             entry(RecordKey.Verification.class, RecordValue.Verification.class),
             entry(RecordKey.Drill.class, RecordValue.Drill.class),
+            entry(RecordKey.RpoLimit.class, RpoLimit.class),
+            entry(RecordKey.RpoReport.class, RpoReport.class),
             entry(RecordKey.Heartbeat.class, RecordValue.Heartbeat.class));
 
     private RecordTypes() {}

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Value of a record of {@code __mirror_state}. Immutable. Component names are those of the JSON. */
 public sealed interface RecordValue
         permits DaemonRequest,
+                RpoLimit,
+                RpoReport,
                 RecordValue.Dated,
                 RecordValue.Revised,
                 RecordValue.Magic,

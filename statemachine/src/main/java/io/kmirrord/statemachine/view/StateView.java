@@ -276,6 +276,14 @@ public final class StateView {
         return running.keySet();
     }
 
+    /** Returns the recorded RPO limits of a mirror by topic, in order, whether or not they are in force. */
+    public Map<String, RpoLimit> rpoLimits(String mirror) {
+        Map<String, RpoLimit> found = new TreeMap<>();
+        ofMirror(mirror, RecordKey.RpoLimit.class, RpoLimit.class)
+                .forEach((key, limit) -> found.put(key.topic(), limit));
+        return found;
+    }
+
     /** Returns the recorded operations under a mirror's name. */
     public Map<RecordKey.Operation, RecordValue.Operation> operations(String mirror) {
         return ofMirror(mirror, RecordKey.Operation.class, RecordValue.Operation.class);

@@ -28,6 +28,8 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoReport;
 import io.kmirrord.statemachine.view.Shrink;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -264,7 +266,17 @@ final class StateCodecTest {
                         new RecordKey.Verification("west", TOPIC, 4),
                         new RecordValue.Verification("orders", null, null, 0, 2_800)),
                 new StateRecord(
-                        new RecordKey.Drill("west", "orders"), new RecordValue.Drill(17, List.of("orders.*"), 4_000)));
+                        new RecordKey.Drill("west", "orders"), new RecordValue.Drill(17, List.of("orders.*"), 4_000)),
+                new StateRecord(
+                        new RecordKey.RpoLimit("west", "orders"), new RpoLimit(new UUID(1, 2), 17, 5, 60_000, 0, true)),
+                new StateRecord(
+                        new RecordKey.RpoReport(2, true),
+                        new RpoReport(List.of(new RpoReport.Alarm("west", "orders", true)))),
+                new StateRecord(
+                        new RecordKey.Request("west", "rpo-1"),
+                        new DaemonRequest.RpoRequest(2, List.of(new UUID(1, 2)), "v1;5;RELEASED;5000;west;east;", 9)),
+                new StateRecord(new RecordKey.Request("west", "rpo-2"), new DaemonRequest.RpoProbe(2, 9)),
+                new StateRecord(new RecordKey.Request("west", "rpo-3"), new DaemonRequest.RpoCheck(2, 5, true, 9)));
     }
 
     private String line(StateRecord record) {

@@ -5,6 +5,7 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.sync.TieredSupport;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statetopic.ProgressNeed;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ final class ServedRequests {
     List<String> types() {
         List<String> types = new ArrayList<>(supported ? ALL : WITHOUT_CONSISTENT);
         types.add(ProgressNeed.SNAPSHOTS);
+        types.add(RpoLimit.CAPABILITY);
         if (!oldBridge) {
             types.add(TieredSupport.CAPABILITY);
         }

@@ -14,6 +14,7 @@ import java.util.Map;
  * @param ownership of the mirrors that this daemon coordinates; empty when there are none
  * @param certificates that this daemon shows to brokers, by what for: {@code destination} or {@code source} and a profile
  * @param findings about the partitions led here, by mirror
+ * @param rpoUsed the largest part of an RPO limit that a partition led here has used, by the other cluster's mirror
  */
 public record DaemonSnapshot(
         List<PartitionRow> partitions,
@@ -23,7 +24,8 @@ public record DaemonSnapshot(
         BridgeHealth bridge,
         StateTopicHealth stateTopic,
         Map<String, ClientCertificate> certificates,
-        Map<String, List<Finding>> findings) {
+        Map<String, List<Finding>> findings,
+        Map<String, Double> rpoUsed) {
 
     /** Nothing is known yet: nothing led, nothing healthy. */
     public static final DaemonSnapshot NONE = new DaemonSnapshot(
@@ -41,6 +43,20 @@ public record DaemonSnapshot(
         ownership = List.copyOf(ownership);
         certificates = Map.copyOf(certificates);
         findings = Map.copyOf(findings);
+        rpoUsed = Map.copyOf(rpoUsed);
+    }
+
+    /** Of a daemon whose broker enforces no RPO limit. */
+    public DaemonSnapshot(
+            List<PartitionRow> partitions,
+            List<Ownership> ownership,
+            FetchMemory fetchMemory,
+            FetchPace.Status limits,
+            BridgeHealth bridge,
+            StateTopicHealth stateTopic,
+            Map<String, ClientCertificate> certificates,
+            Map<String, List<Finding>> findings) {
+        this(partitions, ownership, fetchMemory, limits, bridge, stateTopic, certificates, findings, Map.of());
     }
 
     /**

@@ -40,6 +40,12 @@ public enum Metric {
             "Age of the newest consistent recovery point, for the set of topics that is furthest back; published by the"
                     + " coordinator while every topic has a recovery point",
             "mirror"),
+    RPO_USED(
+            Kind.GAUGE,
+            "kmirrord_rpo_used_ratio",
+            "Largest part of its RPO limit that a partition led by this broker has used; at 1 it rejects writes."
+                    + " Published by the daemons of the source",
+            "mirror"),
     NOT_SYNCED(
             Kind.GAUGE,
             "kmirrord_not_synced",

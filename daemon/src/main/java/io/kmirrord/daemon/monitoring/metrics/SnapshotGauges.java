@@ -84,6 +84,7 @@ final class SnapshotGauges {
         perMirror(Metric.GROUP_SYNC_AGE, coordinated, owned -> owned.groups().ageMs() / MS_PER_SECOND);
         perMirror(Metric.RECOVERY_POINT, coordinated, DaemonSnapshot.Ownership::recoveryPoint);
         perMirror(Metric.RECOVERY_POINT_AGE, coordinated, owned -> owned.recoveryPointAgeMs() / MS_PER_SECOND);
+        perMirror(Metric.RPO_USED, snapshot.rpoUsed(), Double::doubleValue);
         notSynced(snapshot);
         findings(snapshot);
         limited(snapshot);

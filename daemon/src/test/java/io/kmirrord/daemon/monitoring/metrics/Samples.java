@@ -67,7 +67,8 @@ final class Samples {
             Map.of(
                     "source west",
                     new ClientCertificate("/etc/kmirrord/secrets/west.pem", Instant.ofEpochSecond(1_900_000_000))),
-            Map.of("west", List.of(new Finding(FindingCode.PARTITION_FAILED, "", 1, List.of("payments-0"), -1))));
+            Map.of("west", List.of(new Finding(FindingCode.PARTITION_FAILED, "", 1, List.of("payments-0"), -1))),
+            Map.of("east", 0.25));
 
     static DaemonSnapshot with(List<PartitionRow> partitions) {
         return new DaemonSnapshot(

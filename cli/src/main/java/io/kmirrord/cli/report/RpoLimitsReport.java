@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.report;
+
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The RPO limits that concern a cluster. Immutable.
+ *
+ * @param limits of the running topics of its mirrors
+ * @param onSource findings about the limits that it enforces, whose mirrors are on other clusters
+ */
+public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource) {
+    record Row(String mirror, String topic, long maxMs, boolean inForce) {}
+
+    record SourceFinding(String mirror, FindingReport finding) {}
+
+    /** Reads them on the view's thread. */
+    public static RpoLimitsReport of(StateView view) {
+        List<Row> limits = new ArrayList<>();
+        for (String mirror : view.mirrors()) {
+            Map<String, String> lapsed = RpoEvidence.lapsed(view, mirror);
+            view.rpoLimits(mirror)
+                    .forEach((topic, limit) -> view.desired(mirror, topic)
+                            .filter(desired -> desired.state() != Desired.STOPPED)
+                            .ifPresent(running ->
+                                    limits.add(new Row(mirror, topic, limit.maxMs(), !lapsed.containsKey(topic)))));
+        }
+        List<SourceFinding> onSource = new ArrayList<>();
+        RpoEvidence.onSource(view, node -> true)
+                .forEach((mirror, findings) -> findings.forEach(one -> onSource.add(new SourceFinding(
+                        mirror,
+                        new FindingReport(
+                                one.code(),
+                                one.code().severity(),
+                                one.reason(),
+                                one.count(),
+                                one.scope(),
+                                text(one),
+                                one.code().remedy(mirror))))));
+        return new RpoLimitsReport(limits, onSource);
+    }
+
+    static String text(Finding finding) {
+        String names = Texts.some(finding.scope());
+        return switch (finding.code()) {
+            case RPO_EXCEEDED -> "the RPO limit of " + names + " is reached, at which the source rejects writes";
+            case RPO_AT_RISK -> "more than half of the RPO limit of " + names + " is used";
+            default -> "the RPO limit of " + names + " is not in force (" + finding.reason() + ")";
+        };
+    }
+
+    /** Returns a text, followed by a paragraph for each limit in force and each finding. */
+    String after(String text) {
+        List<String> paragraphs = new ArrayList<>(List.of(text));
+        limits.stream()
+                .filter(Row::inForce)
+                .collect(Collectors.groupingBy(
+                        row -> "mirror " + row.mirror() + ", " + RpoEffects.key(row.maxMs()),
+                        TreeMap::new,
+                        Collectors.mapping(Row::topic, Collectors.toList())))
+                .forEach((limit, topics) -> paragraphs.add(limit + ": " + Texts.some(topics)));
+        onSource.forEach(one -> paragraphs.add(one.finding().code() + ": this cluster is the source of mirror "
+                + one.mirror() + ", and " + one.finding().text() + System.lineSeparator() + "  what to do: "
+                + one.finding().remedy()));
+        return String.join(System.lineSeparator().repeat(2), paragraphs);
+    }
+}

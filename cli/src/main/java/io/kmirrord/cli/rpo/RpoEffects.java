@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.rpo;
+
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The effects of RPO limits on the other commands. Pure; to be called on the view's thread. */
+public final class RpoEffects {
+    /** Key among a stop's details: the topics that have a limit, but no bound on their loss. */
+    public static final String UNPROVEN = "RPO limit not proven";
+
+    private static final int MOST_NAMED = 5;
+
+    private RpoEffects() {}
+
+    /** Returns the key among a report's details whose value lists the topics with a limit. It is never rounded. */
+    public static String key(long maxMs) {
+        return "RPO limit " + maxMs / 1_000 + " s";
+    }
+
+    /**
+     * Rejects a command that would end confirmations while the applications stay on the source.
+     *
+     * @throws io.kmirrord.cli.io.CliException RPO_LIMITED
+     */
+    public static void requireNone(StateView view, String mirror, Collection<String> topics, String action) {
+        limited(view, mirror, topics).ifPresent(names -> {
+            throw CliError.RPO_LIMITED.with(action, mirror, names);
+        });
+    }
+
+    /** Returns the warning for a stop of topics, if one of them has a limit. */
+    public static Optional<String> closing(StateView view, String mirror, Collection<String> topics) {
+        return limited(view, mirror, topics)
+                .map(names -> "a source that enforces the RPO limit of " + names
+                        + " rejects writes once that time has passed after the stop, until a failback. Only if the applications stay on the source, run `mirrorctl rpo release "
+                        + mirror + " --force` on that cluster");
+    }
+
+    /** Returns the warning for a switchover or failback of topics, if one of them had a limit. */
+    public static Optional<String> reversed(
+            StateView view, String mirror, Collection<String> topics, String cluster, String reverse) {
+        return limited(view, mirror, topics)
+                .map(names -> "warning: the RPO limit of " + names
+                        + " does not protect the new direction; to set one, run `mirrorctl --cluster " + cluster
+                        + " rpo set " + reverse + "` with --topics and --max");
+    }
+
+    /**
+     * Returns the details that state the bounds of a stop.
+     *
+     * @param incomplete the topics with a partition that is not known to have stopped
+     */
+    public static Map<String, String> bounds(
+            StateView view, String mirror, Set<String> topics, Set<String> incomplete) {
+        Map<String, String> lapsed = RpoEvidence.lapsed(view, mirror);
+        Map<String, String> details = new TreeMap<>();
+        view.rpoLimits(mirror).forEach((topic, limit) -> {
+            if (topics.contains(topic)) {
+                String key = lapsed.containsKey(topic) || incomplete.contains(topic)
+                        ? UNPROVEN
+                        : key(limit.maxMs())
+                                + (isRewound(view, mirror, limit.topicId()) ? ", plus the truncation" : "");
+                details.merge(key, topic, (some, more) -> some + "," + more);
+            }
+        });
+        return details;
+    }
+
+    private static boolean isRewound(StateView view, String mirror, UUID topicId) {
+        return Stream.iterate(0, number -> number + 1)
+                .map(number -> view.partition(new PartitionId(mirror, topicId, number)))
+                .takeWhile(Optional::isPresent)
+                .anyMatch(state -> state.orElseThrow().memory().cuts().rewind() != null);
+    }
+
+    /** Returns the meaning of {@link #bounds}, with the conditions that the destination cannot check. */
+    public static List<String> conditions(Map<String, String> bounds) {
+        return bounds.keySet().stream().allMatch(UNPROVEN::equals)
+                ? List.of()
+                : List.of(
+                        "under a proven RPO limit, the source accepted the unreplicated records of each partition within that time; aborted transactions are additional",
+                        "the limit does not hold after `rpo release --force`, a source leader without the storage bridge, a recreated source topic,"
+                                + " or a restore or unclean election on either cluster");
+    }
+
+    private static Optional<String> limited(StateView view, String mirror, Collection<String> topics) {
+        List<String> names = topics.stream()
+                .filter(view.rpoLimits(mirror)::containsKey)
+                .sorted()
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(names.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
+                        + (names.size() > MOST_NAMED ? " and " + (names.size() - MOST_NAMED) + " more" : ""));
+    }
+}

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.statemachine.Cuts;
+import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.SalvageReason;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoReport;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.junit.Golden;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The other commands on a mirror whose topic orders has an RPO limit. */
+final class RpoCommandsTest {
+    private static final RpoLimit LIMIT = new RpoLimit(Samples.id("orders"), Samples.GENERATION, 1, 150_000, 0, true);
+    private static final String BOUND = "RPO limit 150 s";
+
+    private final FakeCluster cluster = VerbFixture.west();
+
+    private void limit(RpoLimit limit) {
+        cluster.state.seed(new StateRecord(new RecordKey.RpoLimit("west", "orders"), limit));
+    }
+
+    private JsonNode json(String line) throws IOException {
+        return Json.MAPPER.readTree(
+                cluster.run((line + " -o json").split(" ", -1)).out());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "0s", "4s", "5500ms", "25h"})
+    void anUnsupportedLimitIsRejected(String max) {
+        VerbFixture.refused(cluster, cluster.run("rpo", "set", "west", "--max", max), CliError.BAD_RPO, max);
+    }
+
+    @Test
+    void aPauseAndADrillAreRejectedOnlyForLimitedTopics() {
+        limit(LIMIT.withProven(false));
+        VerbFixture.refused(cluster, cluster.run("pause", "west"), CliError.RPO_LIMITED, "orders");
+        VerbFixture.refused(
+                cluster, cluster.run("failover", "west", "--drill", "--yes"), CliError.RPO_LIMITED, "orders");
+        assertThat(cluster.run("pause", "west", "--topics", "users", "--no-wait")
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void aFailoverStatesAProvenBoundAndADeleteRemovesItsRecord() throws IOException {
+        limit(LIMIT);
+        VerbFixture.obey(cluster, StateName.STOPPED);
+        Golden.check(
+                "rpo-failover.txt", cluster.run("failover", "west", "--yes").out());
+        assertThat(json("failover west --yes").path("details").path(BOUND).asText())
+                .isEqualTo("orders");
+        assertThat(cluster.run("delete", "west", "--yes").exitCode()).isZero();
+        assertThat(cluster.state.view().rpoLimits("west")).isEmpty();
+    }
+
+    static List<RpoLimit> notInForce() {
+        return List.of(
+                LIMIT.withProven(false),
+                new RpoLimit(LIMIT.topicId(), Samples.GENERATION - 1, 1, 150_000, 0, true),
+                new RpoLimit(Samples.id("other"), Samples.GENERATION, 1, 150_000, 0, true));
+    }
+
+    @ParameterizedTest
+    @MethodSource("notInForce")
+    void aLimitThatIsNotInForceIsAFindingAndNoBound(RpoLimit limit) throws IOException {
+        limit(limit);
+        assertThat(json("list").findValuesAsText("code")).contains("RPO_NOT_IN_FORCE");
+        VerbFixture.obey(cluster, StateName.STOPPED);
+        assertNoBound(json("failover west --yes"));
+    }
+
+    @Test
+    void anIncompleteFailoverStatesNoBound() throws IOException {
+        limit(LIMIT);
+        assertNoBound(json("failover west --yes --timeout 50ms"));
+    }
+
+    @Test
+    void aTopicThatWasDeletedOnTheDestinationHasNoBound() throws IOException {
+        limit(LIMIT);
+        cluster.topics.remove("orders");
+        assertNoBound(json("failover west --topics orders --yes --timeout 50ms"));
+    }
+
+    private static void assertNoBound(JsonNode report) {
+        assertThat(report.path("details").has(BOUND)).isFalse();
+        assertThat(report.path("details").path(RpoEffects.UNPROVEN).asText()).isEqualTo("orders");
+    }
+
+    @Test
+    void aGapEndsTheBound() {
+        limit(LIMIT);
+        cluster.state.seed(Samples.missing("west", "orders", 0, 10, 20));
+        assertThat(RpoEffects.bounds(cluster.state.view(), "west", Set.of("orders"), Set.of()))
+                .containsOnlyKeys(RpoEffects.UNPROVEN);
+    }
+
+    @Test
+    void theTruncationOfAConsistentFailoverIsAddedToTheBound() {
+        limit(LIMIT);
+        Cuts.Cut rewind = new Cuts.Cut(new EffectId(Samples.GENERATION, 7, 1), SalvageReason.REWIND, 5, 9, 4, 100);
+        cluster.state.seed(Samples.cut("west", "orders", 1, Samples.GENERATION, new Cuts(1, 4, 100, List.of(rewind))));
+        assertThat(RpoEffects.bounds(cluster.state.view(), "west", Set.of("orders"), Set.of()))
+                .containsOnlyKeys(BOUND + ", plus the truncation");
+    }
+
+    @Test
+    void anImportedLimitIsNotProven(@TempDir Path dir) throws IOException {
+        limit(LIMIT);
+        Path file = Files.writeString(
+                dir.resolve("state"), cluster.run("state", "export").out());
+        FakeCluster restored = new FakeCluster();
+        FakeCluster.Run run = restored.run("state", "import", file.toString());
+        assertThat(restored.state.view().rpoLimits("west"))
+                .as(run.err())
+                .containsEntry("orders", LIMIT.withProven(false));
+    }
+
+    @Test
+    void listShowsTheFindingsOfBothRolesButNotThoseOfADeadDaemon() throws IOException {
+        limit(LIMIT);
+        VerbFixture.caughtUp(cluster);
+        cluster.state.seed(
+                report(1, false, "west", "orders", false),
+                report(2, true, "east", "bills", true),
+                report(3, true, "east", "old", true),
+                Samples.heartbeat(3, 600_000));
+        assertThat(json("list").path("mirrors").findValuesAsText("code")).containsExactly("RPO_AT_RISK");
+        assertThat(json("list").at("/rpo/onSource/0/finding/scope"))
+                .map(JsonNode::asText)
+                .containsExactly("bills");
+        Golden.check("rpo-list.txt", cluster.run("list").out());
+    }
+
+    private static StateRecord report(int node, boolean onSource, String mirror, String topic, boolean exceeded) {
+        return new StateRecord(
+                new RecordKey.RpoReport(node, onSource),
+                new RpoReport(List.of(new RpoReport.Alarm(mirror, topic, exceeded))));
+    }
+}

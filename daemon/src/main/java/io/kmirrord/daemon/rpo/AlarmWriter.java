@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.rpo;
+
+import io.kmirrord.bridge.rpo.Limit;
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RpoReport;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a node's {@link RpoReport} current, without waiting for the writes. Confined to one thread. */
+final class AlarmWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(AlarmWriter.class);
+
+    private final RpoParts parts;
+    private final RecordKey key;
+    private CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
+
+    AlarmWriter(RpoParts parts, boolean onSource) {
+        this.parts = parts;
+        this.key = new RecordKey.RpoReport(parts.nodeId(), onSource);
+    }
+
+    /** Starts a write if the stored report differs. To be called repeatedly, which also retries a failed write. */
+    void report(List<RpoReport.Alarm> alarms) {
+        if (!writing.isDone()) {
+            return;
+        }
+        RpoReport report = alarms.isEmpty()
+                ? null
+                : new RpoReport(alarms.stream()
+                        .distinct()
+                        .sorted(Comparator.comparing(RpoReport.Alarm::exceeded)
+                                .reversed()
+                                .thenComparing(RpoReport.Alarm::topic))
+                        .limit(Limit.MAX_TOPICS)
+                        .toList());
+        if (!Objects.equals(
+                report,
+                Calls.await(() -> parts.topic().read(view -> view.get(key))).orElse(null))) {
+            writing = parts.writer()
+                    .write(List.of(new StateRecord(key, report)))
+                    .exceptionally(problem -> {
+                        LOG.warn("failed to report the RPO limits that are at risk; retrying: {}", problem.toString());
+                        return null;
+                    });
+        }
+    }
+}

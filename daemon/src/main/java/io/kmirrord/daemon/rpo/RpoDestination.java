@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.rpo;
+
+import io.kmirrord.bridge.rpo.Confirmations;
+import io.kmirrord.daemon.dispatch.NodeRequests;
+import io.kmirrord.daemon.partition.ActorStatus;
+import io.kmirrord.daemon.partition.SourceClients;
+import io.kmirrord.daemon.partition.SourceConnection;
+import io.kmirrord.daemon.replication.CopyPhase;
+import io.kmirrord.daemon.replication.Progress;
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.shard.TaskThread;
+import io.kmirrord.daemon.source.profile.ProfileException;
+import io.kmirrord.protocol.TopicSelection;
+import io.kmirrord.protocol.WireClient;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.PartitionState;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoReport;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.Health;
+import io.kmirrord.statetopic.StateTopic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a {@link Confirmer} for each mirror that has RPO limits, on its own connections, and serves the checks of {@code rpo set}. */
+public final class RpoDestination implements StateTopic.Listener, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RpoDestination.class);
+    private static final Duration EVERY = Duration.ofMillis(250);
+
+    /** Without limits. The record of a new one triggers a round. */
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    private static final long PROFILES_MS = 5_000;
+
+    private record Wanted(RecordValue.Mirror definition, Map<String, RpoLimit> limits) {}
+
+    private record Connected(Map<String, String> config, SourceConnection source) {}
+
+    private final RpoParts parts;
+    private final SourceClients sources;
+    private final Supplier<CompletableFuture<List<ActorStatus>>> statuses;
+    private final AlarmWriter alarms;
+    private final TaskThread thread = new TaskThread("kmirrord-rpo-confirm", "RPO limits");
+    private final TaskThread.Task rounds;
+    private final Map<String, Confirmer> confirmers = new HashMap<>();
+    private final Map<String, Connected> connections = new ConcurrentHashMap<>();
+    private CompletableFuture<Void> withdrawing = CompletableFuture.completedFuture(null);
+    private long profilesReadMs = nowMs();
+
+    public RpoDestination(
+            RpoParts parts, SourceClients sources, Supplier<CompletableFuture<List<ActorStatus>>> statuses) {
+        this.parts = parts;
+        this.sources = sources;
+        this.statuses = statuses;
+        this.alarms = new AlarmWriter(parts, false);
+        this.rounds = new TaskThread.Task("confirmation of progress", false, parts.backoff(), this::round);
+    }
+
+    /** Starts the rounds. The threads end with the dispatcher. Does not block. */
+    public void start(NodeRequests requests) {
+        requests.serve(
+                DaemonRequest.RpoProbe.class,
+                new TaskThread("kmirrord-rpo-probe", "RPO limits"),
+                RpoParts.UNWRITTEN,
+                (view, key, request) -> {
+                    Optional<RecordValue.Mirror> definition = view.mirror(key.mirror());
+                    return () -> probe(key.mirror(), definition);
+                });
+        requests.serve(DaemonRequest.RpoCheck.class, thread, RpoParts.UNWRITTEN, (view, key, request) -> {
+            // Two rounds bring a new response. The wait also paces the command, which repeats the request.
+            long dueMs = nowMs() + 2 * EVERY.toMillis();
+            return () -> nowMs() < dueMs
+                    ? Optional.empty()
+                    : parts.done(confirmer(key.mirror()).meeting(request, nowMs()));
+        });
+        parts.topic().listen(this);
+    }
+
+    @Override
+    public void changed(StateView view, List<StateRecord> records) {
+        if (records.isEmpty() || records.stream().anyMatch(record -> record.key() instanceof RecordKey.RpoLimit)) {
+            thread.soon(rounds);
+        }
+    }
+
+    @Override
+    public void health(Health health) {
+        // A high watermark is true in any state of the state topic, so confirmations continue while the view can be
+        // read.
+    }
+
+    private Duration round() {
+        Map<String, Wanted> wanted = Calls.await(() -> parts.topic().read(RpoDestination::wanted));
+        confirmers.keySet().retainAll(wanted.keySet());
+        closeOutdated(wanted);
+        List<ActorStatus> actors = wanted.isEmpty() ? List.of() : Calls.await(statuses);
+        List<RpoReport.Alarm> found = new ArrayList<>();
+        List<StateRecord> withdrawn = new ArrayList<>();
+        wanted.forEach((mirror, one) -> {
+            Confirmer confirmer = confirmer(mirror);
+            List<Confirmer.Local> local = local(mirror, one.limits(), actors);
+            confirmer.round(local.isEmpty() ? null : client(mirror, one.definition()), local, nowMs());
+            found.addAll(confirmer.alarms(nowMs()));
+            confirmer
+                    .disproved(one.limits())
+                    .forEach((topic, limit) -> withdrawn.add(
+                            new StateRecord(new RecordKey.RpoLimit(mirror, topic), limit.withProven(false))));
+        });
+        if (!withdrawn.isEmpty() && withdrawing.isDone()) {
+            LOG.warn(
+                    "a source leader does not enforce these RPO limits, so they are no longer in force: {}",
+                    withdrawn.stream().map(StateRecord::key).toList());
+            withdrawing = parts.writer().write(withdrawn).exceptionally(problem -> {
+                LOG.warn("failed to record that RPO limits are not in force; retrying: {}", problem.toString());
+                return null;
+            });
+        }
+        alarms.report(found);
+        return wanted.isEmpty() ? IDLE : EVERY;
+    }
+
+    private static Map<String, Wanted> wanted(StateView view) {
+        Map<String, Wanted> wanted = new HashMap<>();
+        for (String mirror : view.mirrors()) {
+            Map<String, RpoLimit> limits = view.rpoLimits(mirror);
+            if (!limits.isEmpty()) {
+                wanted.put(mirror, new Wanted(view.mirror(mirror).orElseThrow(), limits));
+            }
+        }
+        return wanted;
+    }
+
+    private static List<Confirmer.Local> local(String mirror, Map<String, RpoLimit> limits, List<ActorStatus> actors) {
+        List<Confirmer.Local> local = new ArrayList<>();
+        for (ActorStatus actor : actors) {
+            PartitionId id = actor.partition().id();
+            RpoLimit limit =
+                    id.mirror().equals(mirror) ? limits.get(actor.partition().topic()) : null;
+            if (limit != null
+                    && limit.topicId().equals(id.topicId())
+                    && actor.state() instanceof PartitionState.Led led
+                    && led.core().desired().state() != Desired.STOPPED) {
+                // Only a log that is being replicated has been compared with the source (I17).
+                Progress progress = actor.state().name() == StateName.MIRRORING && actor.phase() == CopyPhase.COPYING
+                        ? actor.progress()
+                        : null;
+                local.add(new Confirmer.Local(
+                        actor.partition().topic(),
+                        limit,
+                        new Confirmations.Position(
+                                id.topicId(),
+                                id.partition(),
+                                progress == null ? -1 : progress.log().highWatermark(),
+                                progress == null ? -1 : progress.log().lastEpoch())));
+            }
+        }
+        return local;
+    }
+
+    private Confirmer confirmer(String mirror) {
+        return confirmers.computeIfAbsent(
+                mirror, key -> new Confirmer(mirror, parts.topic().clusterId(), nowMs()));
+    }
+
+    /** Connections follow the mirror's settings and rotated credentials, like those that replicate. */
+    private void closeOutdated(Map<String, Wanted> wanted) {
+        boolean due = !connections.isEmpty() && nowMs() - profilesReadMs >= PROFILES_MS;
+        profilesReadMs = due ? nowMs() : profilesReadMs;
+        Map<String, String> digests = due ? sources.digests() : Map.of();
+        connections.forEach((mirror, connected) -> {
+            Wanted now = wanted.get(mirror);
+            String digest = digests.get(connected.config().getOrDefault(SourceSettings.PROFILE, ""));
+            if (now == null
+                    || !now.definition().config().equals(connected.config())
+                    || (digest != null
+                            && !digest.equals(connected.source().profile().digest()))) {
+                connections.remove(mirror);
+                connected.source().close();
+            }
+        });
+    }
+
+    private @Nullable WireClient client(String mirror, RecordValue.Mirror definition) {
+        try {
+            Connected connected = connections.get(mirror);
+            if (connected == null) {
+                connected = new Connected(definition.config(), open(mirror, definition));
+                connections.put(mirror, connected);
+            }
+            return connected.source().client();
+        } catch (ProfileException | SettingsException | IllegalArgumentException e) {
+            confirmer(mirror).warn(String.valueOf(e.getMessage()), nowMs());
+            return null;
+        }
+    }
+
+    private SourceConnection open(String mirror, RecordValue.Mirror definition)
+            throws ProfileException, SettingsException {
+        return sources.open(mirror, MirrorSettings.parse(definition.config()).source(), definition.sourceClusterId());
+    }
+
+    private Optional<RecordValue.Outcome> probe(String mirror, Optional<RecordValue.Mirror> definition) {
+        byte[] request = new Confirmations(mirror, parts.topic().clusterId(), List.of()).toBytes();
+        try (SourceConnection source =
+                open(mirror, definition.orElseThrow(() -> new IllegalArgumentException("the mirror was deleted")))) {
+            Map<String, String> principals = new HashMap<>();
+            for (int broker : Calls.await(() -> source.client().metadata(TopicSelection.none()))
+                    .brokers()
+                    .keySet()) {
+                byte[] response = Calls.await(() -> source.client().exchange(broker, Confirmations.TAG, request))
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "source broker " + broker + " has no storage bridge that supports RPO limits"));
+                principals.put(Confirmations.Receipt.parse(response).principal(), "");
+            }
+            return parts.done(principals);
+        } catch (ProfileException | SettingsException | IllegalArgumentException | NoAnswerException e) {
+            return parts.failed(e);
+        }
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** Closes the connections. To be called after the dispatcher is closed. */
+    @Override
+    public void close() {
+        connections.values().forEach(connected -> connected.source().close());
+    }
+}

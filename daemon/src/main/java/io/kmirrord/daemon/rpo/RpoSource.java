@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.rpo;
+
+import io.kmirrord.bridge.rpo.Exposure;
+import io.kmirrord.bridge.rpo.Limit;
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.daemon.controller.ControllerCalls;
+import io.kmirrord.daemon.dispatch.NodeRequests;
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.shard.TaskThread;
+import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.view.DaemonRequest.RpoRequest;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Writes the RPO limits of this cluster's topics, and watches them: a destination that is lost cannot raise an alert. */
+public final class RpoSource {
+    private static final Duration EVERY = Duration.ofSeconds(1);
+
+    /** Without limits. The request that sets one triggers a check. */
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    private final RpoParts parts;
+    private final ControllerCalls bridge;
+    private final AlarmWriter alarms;
+    private volatile Map<String, Double> used = Map.of();
+    private boolean hadLimits;
+
+    public RpoSource(RpoParts parts, ControllerCalls bridge) {
+        this.parts = parts;
+        this.bridge = bridge;
+        this.alarms = new AlarmWriter(parts, true);
+    }
+
+    /** Starts the thread, which ends with the dispatcher. Does not block. */
+    public void start(NodeRequests requests) {
+        TaskThread thread = new TaskThread("kmirrord-rpo-source", "RPO limits");
+        TaskThread.Task watch = new TaskThread.Task("check of the local leaders", false, parts.backoff(), this::watch);
+        thread.soon(watch);
+        requests.serve(RpoRequest.class, thread, RpoParts.UNWRITTEN, (view, key, request) -> {
+            AtomicLong offset = new AtomicLong(-1);
+            return () -> {
+                thread.soon(watch);
+                return poll(key.mirror(), request, offset);
+            };
+        });
+    }
+
+    /** Returns the largest part of a limit that a local leader has used, by mirror. Thread-safe. */
+    public Map<String, Double> used() {
+        return used;
+    }
+
+    private Optional<RecordValue.Outcome> poll(String mirror, RpoRequest request, AtomicLong offset) {
+        try {
+            if (offset.get() < 0) {
+                offset.set(Calls.await(() -> bridge.putRpoLimit(request.limit(), request.topicIds()))
+                        .metadataOffset());
+            }
+            Response.RpoLimits seen = Calls.await(bridge::describeRpoLimits);
+            if (seen.viewOffset() >= offset.get()) {
+                return parts.done(request.topicIds().isEmpty() ? listing(mirror, seen) : Map.of());
+            }
+            return System.currentTimeMillis() < request.expiresMs()
+                    ? Optional.empty()
+                    : parts.failed(new TimeoutException("the broker has not applied metadata offset " + offset));
+        } catch (NoAnswerException e) {
+            return parts.failed(e);
+        }
+    }
+
+    private static Map<String, String> listing(String mirror, Response.RpoLimits seen) {
+        Map<String, String> details = new HashMap<>();
+        details.put(RpoRequest.ATTEMPT, Long.toString(seen.highestAttempt()));
+        for (Response.LimitedTopic topic : seen.topics()) {
+            Limit limit = Limit.stored(topic.limit());
+            if (limit.mirror().equals(mirror)) {
+                // Without attempts and principals, the limits of many commands fit into one record.
+                Limit brief = new Limit(0, limit.step(), limit.maxMs(), mirror, limit.destination(), List.of());
+                details.merge(brief.toText(), topic.topicId() + "=" + topic.name(), (one, two) -> one + "," + two);
+            }
+        }
+        return details;
+    }
+
+    private Duration watch() {
+        List<Response.LimitedTopic> topics = describe();
+        Map<String, Double> ratios = new HashMap<>();
+        List<RpoReport.Alarm> found = new ArrayList<>();
+        for (Response.LimitedTopic topic : topics) {
+            Limit limit = Limit.stored(topic.limit());
+            Exposure exposure = topic.exposure();
+            // Readers would reject the whole report for one invalid name.
+            String mirror = Names.isMirror(limit.mirror()) ? limit.mirror() : Limit.UNREADABLE.mirror();
+            boolean exceeded = exposure.exceeds(limit.maxMs());
+            if (limit.isEnforced() && (exceeded || exposure.ageMs() >= 0)) {
+                ratios.merge(mirror, exceeded ? 1 : (double) exposure.ageMs() / limit.maxMs(), Math::max);
+                if (exposure.nears(limit.maxMs())) {
+                    found.add(new RpoReport.Alarm(mirror, topic.name(), exceeded));
+                }
+            }
+        }
+        used = Map.copyOf(ratios);
+        alarms.report(found);
+        Duration next = hadLimits || !topics.isEmpty() ? EVERY : IDLE;
+        hadLimits = !topics.isEmpty();
+        return next;
+    }
+
+    private List<Response.LimitedTopic> describe() {
+        try {
+            return Calls.await(bridge::describeRpoLimits).topics();
+        } catch (NoAnswerException e) {
+            if (e.reason() instanceof BridgeException refusal
+                    && (refusal.code() == ErrorCode.UNSUPPORTED_VERSION
+                            || refusal.code() == ErrorCode.UNSUPPORTED_BROKER)) {
+                return List.of(); // such a bridge enforces no limit
+            }
+            used = Map.of();
+            alarms.report(List.of());
+            throw e;
+        }
+    }
+}

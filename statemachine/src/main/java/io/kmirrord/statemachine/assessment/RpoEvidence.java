@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.assessment;
+
+import io.kmirrord.statemachine.Cuts;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoReport;
+import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.IntPredicate;
+
+/** Decides which RPO limits are in force, and derives the findings about them. Pure; to be called on the view's thread. */
+public final class RpoEvidence {
+    static final String EXCEEDED = "rpo-exceeded";
+    static final String AT_RISK = "rpo-at-risk";
+    static final String NOT_IN_FORCE = "rpo-not-in-force";
+
+    /** A daemon that has stopped cannot withdraw its report. */
+    private static final long SILENT_MS = 60_000;
+
+    private RpoEvidence() {}
+
+    /** Returns the reason code of each recorded limit of a mirror that is not in force, by topic. */
+    public static Map<String, String> lapsed(StateView view, String mirror) {
+        Map<String, RpoLimit> limits = view.rpoLimits(mirror);
+        Map<UUID, Long> discontinuities = limits.isEmpty() ? Map.of() : discontinuities(view, mirror);
+        Map<String, String> reasons = new TreeMap<>();
+        limits.forEach((topic, limit) -> {
+            if (view.desiredTopic(mirror, topic)
+                    .filter(now -> now.generation() == limit.generation()
+                            && limit.topicId().equals(now.topicId()))
+                    .isEmpty()) {
+                reasons.put(topic, "RESTARTED");
+            } else if (!limit.proven()) {
+                reasons.put(topic, "NOT_PROVEN");
+            } else if (discontinuities.getOrDefault(limit.topicId(), 0L) != limit.discontinuities()) {
+                reasons.put(topic, "GAP_OR_TRUNCATION");
+            }
+        });
+        return reasons;
+    }
+
+    /** Returns {@link RpoLimit#discontinuities} by topic id. The truncation of a consistent failover is reported separately. */
+    public static Map<UUID, Long> discontinuities(StateView view, String mirror) {
+        Map<UUID, Long> sums = new HashMap<>();
+        view.partitions().stream()
+                .filter(id -> id.mirror().equals(mirror))
+                .forEach(id -> view.partition(id).ifPresent(state -> {
+                    Cuts cuts = state.memory().cuts();
+                    sums.merge(
+                            id.topicId(),
+                            state.memory().gaps().offsets() + cuts.count() - (cuts.rewind() == null ? 0 : 1),
+                            Long::sum);
+                }));
+        return sums;
+    }
+
+    /** Returns the items of a destination's findings, by subject. The source of a stopped topic is meant to be closed. */
+    static Map<String, List<Skipped>> items(StateView view, String mirror) {
+        Set<String> running = new HashSet<>(view.rpoLimits(mirror).keySet());
+        running.removeIf(topic -> view.desired(mirror, topic)
+                .filter(now -> now.state() != Desired.STOPPED)
+                .isEmpty());
+        Map<String, List<Skipped>> items = new HashMap<>();
+        if (running.isEmpty()) {
+            return items;
+        }
+        lapsed(view, mirror)
+                .forEach((topic, reason) -> items.computeIfAbsent(NOT_IN_FORCE, key -> new ArrayList<>())
+                        .add(new Skipped("topic", topic, reason, "has an RPO limit that is not in force")));
+        alarms(view, false, node -> true)
+                .getOrDefault(mirror, Map.of())
+                .forEach((topic, exceeded) -> items.computeIfAbsent(
+                                exceeded ? EXCEEDED : AT_RISK, key -> new ArrayList<>())
+                        .add(new Skipped("topic", topic, "ON_DESTINATION", "has unconfirmed records")));
+        items.values().forEach(all -> all.removeIf(item -> !running.contains(item.name())));
+        return items;
+    }
+
+    /** Returns what some nodes report about the limits that this cluster enforces, by the name of the other cluster's mirror. */
+    public static Map<String, List<Finding>> onSource(StateView view, IntPredicate nodes) {
+        Map<String, List<Finding>> findings = new TreeMap<>();
+        alarms(view, true, nodes).forEach((mirror, topics) -> {
+            Map<FindingCode, List<String>> names = new TreeMap<>();
+            topics.forEach((topic, exceeded) -> names.computeIfAbsent(
+                            exceeded ? FindingCode.RPO_EXCEEDED : FindingCode.RPO_AT_RISK, key -> new ArrayList<>())
+                    .add(topic));
+            findings.put(
+                    mirror,
+                    names.entrySet().stream()
+                            .map(one -> new Finding(
+                                    one.getKey(), "ON_SOURCE", one.getValue().size(), one.getValue(), -1))
+                            .toList());
+        });
+        return findings;
+    }
+
+    /** Returns whether the limit is exceeded, by mirror and topic. */
+    private static Map<String, Map<String, Boolean>> alarms(StateView view, boolean onSource, IntPredicate nodes) {
+        Map<Integer, RecordValue.Heartbeat> heartbeats = view.heartbeats();
+        heartbeats.keySet().removeIf(node -> !nodes.test(node));
+        long newestMs = heartbeats.values().stream()
+                .mapToLong(RecordValue.Heartbeat::atMs)
+                .max()
+                .orElse(0);
+        Map<String, Map<String, Boolean>> alarms = new HashMap<>();
+        heartbeats.forEach((node, heartbeat) -> {
+            if (newestMs - heartbeat.atMs() < SILENT_MS
+                    && view.get(new RecordKey.RpoReport(node, onSource)).orElse(null) instanceof RpoReport report) {
+                report.alarms()
+                        .forEach(alarm -> alarms.computeIfAbsent(alarm.mirror(), key -> new TreeMap<>())
+                                .merge(alarm.topic(), alarm.exceeded(), Boolean::logicalOr));
+            }
+        });
+        return alarms;
+    }
+}
