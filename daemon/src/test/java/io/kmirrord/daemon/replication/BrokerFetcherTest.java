@@ -147,12 +147,15 @@ final class BrokerFetcherTest {
     @Test
     void aLaneContinuesAfterItsPause() {
         fetcher = fetcher(Integer.MAX_VALUE);
-        for (int index = 1; index <= 500; index++) {
-            new Reader(new TopicIdPartition(HOT.topicId(), index, HOT.topic()), false).start();
-        }
         Reader hot = new Reader(HOT, true);
         hot.write();
-        hot.start();
+        // In one task: the fake source never ends the wait of a request that has only idle partitions.
+        queue.post(() -> {
+            for (int index = 1; index <= 500; index++) {
+                new Reader(new TopicIdPartition(HOT.topicId(), index, HOT.topic()), false).fetch();
+            }
+            hot.fetch();
+        });
 
         await(() -> hot.next.get() > 100);
     }
