@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * Sends a mirror's requests to daemons through the state topic, waits for the outcomes, and cleans up. The coordinator removes
  * whatever is left, also by an interrupted command. For one thread; blocks.
  *
- * @param tolerant whether a failed cleanup is only a warning, so that it cannot hide the result
+ * @param tolerant whether a failed cleanup is only a warning even if it leaves a request on which a daemon may still act
  */
 record Requests(ClusterVerb verb, Destination destination, String mirror, Duration timeout, boolean tolerant) {
     /** The records to remove when the wait ends. */
@@ -72,7 +72,7 @@ record Requests(ClusterVerb verb, Destination destination, String mirror, Durati
         Optional<T> found = verb.waiter(destination, timeout, interrupted)
                 .until(() -> destination.read(view -> outcome(view, key)), Optional::isPresent)
                 .map(outcome -> result.apply(key, outcome));
-        remove(obsolete(key, found.isPresent(), cleanup));
+        remove(obsolete(key, found.isPresent(), cleanup), found.isPresent());
         return found;
     }
 
@@ -110,7 +110,7 @@ record Requests(ClusterVerb verb, Destination destination, String mirror, Durati
                 found -> found.size() == keys.size() || found.values().stream().anyMatch(decisive));
         List<RecordKey> obsolete = new ArrayList<>();
         keys.forEach((node, key) -> obsolete.addAll(obsolete(key, outcomes.containsKey(node), cleanup)));
-        remove(obsolete);
+        remove(obsolete, outcomes.size() == keys.size());
         return outcomes;
     }
 
@@ -140,13 +140,17 @@ record Requests(ClusterVerb verb, Destination destination, String mirror, Durati
         });
     }
 
-    /** Writes tombstones. */
+    /** Writes tombstones for records that are no longer needed. A failure is a warning, so that it cannot hide a result. */
     void remove(List<RecordKey> keys) {
+        remove(keys, true);
+    }
+
+    private void remove(List<RecordKey> keys, boolean answered) {
         try {
             destination.write(
                     keys.stream().map(key -> new StateRecord(key, null)).toList());
         } catch (CliException e) {
-            if (!tolerant) {
+            if (!answered && !tolerant) {
                 throw e;
             }
             verb.note("warning: failed to remove the request from the state topic: " + e.detail());

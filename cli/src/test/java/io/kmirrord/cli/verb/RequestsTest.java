@@ -189,13 +189,21 @@ final class RequestsTest {
     }
 
     @Test
-    void aFailedCleanupIsAnErrorUnlessItIsTolerated() {
+    void aFailedCleanupHidesNoOutcome() {
         respond("r", outcome("r", DONE));
         state.lose(record -> record.value() == null);
-        assertThatThrownBy(() -> call(requests(ENDLESS), Cleanup.REQUEST)).isInstanceOf(CliException.class);
-        assertThat(printed.toString()).isEmpty();
-        assertThat(call(new Requests(verb, destination, "west", ENDLESS, true), Cleanup.REQUEST))
+        assertThat(call(requests(ENDLESS), Cleanup.REQUEST)).contains(DONE);
+        assertThat(requests(ENDLESS).await(waiter(ENDLESS), new RecordKey.Request("west", "r")))
                 .contains(DONE);
         assertThat(printed.toString()).startsWith("warning:");
+    }
+
+    @Test
+    void aRequestThatCannotBeWithdrawnIsAnErrorUnlessThatIsTolerated() {
+        Duration timeout = Duration.ofMillis(1);
+        state.lose(record -> record.value() == null);
+        assertThatThrownBy(() -> call(requests(timeout), Cleanup.REQUEST)).isInstanceOf(CliException.class);
+        assertThat(call(new Requests(verb, destination, "west", timeout, true), Cleanup.REQUEST))
+                .isEmpty();
     }
 }
