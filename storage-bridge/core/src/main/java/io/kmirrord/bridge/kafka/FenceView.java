@@ -127,6 +127,12 @@ public final class FenceView {
         return hold != null && (hold.step() == Hold.Step.CLOSED || hold.step() == Hold.Step.COMMITTED);
     }
 
+    /** Returns whether a switchover has replicated all records of a topic. */
+    boolean isHandedOver(Uuid topicId) {
+        Hold hold = holds.holds().get(topicId);
+        return hold != null && hold.step() == Hold.Step.COMMITTED;
+    }
+
     /** Returns the error message for records that a hold rejects; null if it accepts them. */
     @Nullable
     String closedByHold(Uuid topicId, TopicPartition partition) {

@@ -42,7 +42,7 @@ final class Retries {
      */
     boolean appliesTo(Uuid topicId, int partition) {
         FenceEntry fence = fences.entry(topicId);
-        return fences.isSwitchedAway(topicId) || (fence != null && fence.isOpen(partition));
+        return fence == null ? fences.isSwitchedAway(topicId) : fence.isOpen(partition) || fences.isHandedOver(topicId);
     }
 
     /**

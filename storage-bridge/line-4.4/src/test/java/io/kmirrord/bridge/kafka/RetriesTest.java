@@ -75,6 +75,8 @@ final class RetriesTest {
         ",COMMITTED,true",
         ",RELEASED,false",
         "MIRRORING,COMMITTED,true",
+        "PREPARING,CLOSED,false",
+        "MIRRORING,CLOSED,false",
         "PREPARING,,false",
         "PREPARING,RELEASED,false",
         "MIRRORING,,false",
