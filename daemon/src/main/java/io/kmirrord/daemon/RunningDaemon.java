@@ -146,7 +146,7 @@ final class RunningDaemon implements AutoCloseable {
         RpoSource source = new RpoSource(parts, coordination.controller());
         source.start(requests);
         status.rpoUsed(source::used);
-        RpoDestination destination = new RpoDestination(parts, sources, engine::statuses);
+        RpoDestination destination = new RpoDestination(parts, sources, engine);
         destination.start(requests);
         return destination;
     }

@@ -68,10 +68,7 @@ public enum CliError {
             "pass --cluster NAME and --peer NAME; docs/mirrorctl.md explains how to define them"),
 
     BAD_CLIENTS(1019, "cannot move the clients of %s: %s", "correct --move-listener or --move-principal, then retry"),
-    BAD_RPO(
-            1020,
-            "cannot enforce an RPO limit of '%s'; accepted: whole seconds from 5s to 24h",
-            "correct --max; a limit of 0, which would be synchronous replication, is not supported"),
+    BAD_RPO(1020, "cannot enforce an RPO limit of '%s'; accepted: 0, or whole seconds from 5s to 24h", "correct --max"),
     UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
     MIRROR_EXISTS(
             2002,

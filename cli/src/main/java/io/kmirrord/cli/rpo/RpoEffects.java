@@ -5,6 +5,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -87,12 +88,19 @@ public final class RpoEffects {
 
     /** Returns the meaning of {@link #bounds}, with the conditions that the destination cannot check. */
     public static List<String> conditions(Map<String, String> bounds) {
-        return bounds.keySet().stream().allMatch(UNPROVEN::equals)
-                ? List.of()
-                : List.of(
-                        "under a proven RPO limit, the source accepted the unreplicated records of each partition within that time; aborted transactions are additional",
-                        "the limit does not hold after `rpo release --force`, a source leader without the storage bridge, a recreated source topic,"
-                                + " or a restore or unclean election on either cluster");
+        Stream<String> meanings = bounds.keySet().stream()
+                .filter(key -> !key.equals(UNPROVEN))
+                .map(
+                        key -> key.startsWith(key(0))
+                                ? "under a proven RPO limit of 0, every acknowledged record was replicated"
+                                : "under a proven RPO limit, the source accepted the unreplicated records of each partition within that time; aborted transactions are additional");
+        List<String> notes = new ArrayList<>(meanings.distinct().toList());
+        if (!notes.isEmpty()) {
+            notes.add(
+                    "the limit does not hold after `rpo release --force`, a source leader without the storage bridge, a recreated source topic,"
+                            + " or a restore or unclean election on either cluster");
+        }
+        return notes;
     }
 
     private static Optional<String> limited(StateView view, String mirror, Collection<String> topics) {

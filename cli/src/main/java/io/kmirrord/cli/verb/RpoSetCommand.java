@@ -53,7 +53,7 @@ final class RpoSetCommand extends RpoVerb {
             required = true,
             paramLabel = "DURATION",
             description =
-                    "The limit, in whole seconds from 5s to 24h. Use 60s or more to tolerate the failure of a daemon.")
+                    "The limit: whole seconds from 5s to 24h, or 0. Use 60s or more to tolerate the failure of a daemon. At 0, every acknowledgement waits for the destination, and transactions are rejected.")
     private String max = "";
 
     RpoSetCommand() {
@@ -63,7 +63,7 @@ final class RpoSetCommand extends RpoVerb {
     @Override
     ChangeReport change(TopicPatterns patterns, Duration timeout) {
         long maxMs = max.matches("0+(ms|[smhd])?") ? 0 : Durations.parse(max).toMillis();
-        if (maxMs < Limit.LOWEST_MS || maxMs > Limit.HIGHEST_MS || maxMs % 1_000 != 0) {
+        if (!Limit.isAccepted(maxMs) || maxMs % 1_000 != 0) {
             throw CliError.BAD_RPO.with(max);
         }
         try (ClusterPair pair = new ClusterPair(this, peer)) {
@@ -78,9 +78,14 @@ final class RpoSetCommand extends RpoVerb {
                     .distinct()
                     .sorted()
                     .toList();
-            List<String> steps = List.of("make " + pair.peer().name() + " reject writes to " + Texts.some(names)
-                    + " whenever " + pair.here().name() + " is unreachable or lags for " + maxMs / 1_000
+            List<String> steps = new ArrayList<>();
+            steps.add("make " + pair.peer().name() + " reject writes to " + Texts.some(names)
+                    + " whenever " + pair.here().name() + " is unreachable or lags for " + Limit.windowMs(maxMs) / 1_000
                     + " s, until it catches up or an operator releases the limit");
+            if (maxMs == 0) {
+                steps.add("acknowledge writes to these topics only when "
+                        + pair.here().name() + " has them, and reject all transactional writes to them");
+            }
             agreement.require(this, VERB, steps);
             RpoRequests source = new RpoRequests(this, pair.peer().change(opened -> opened), "source", timeout);
             source.requireDaemons();
@@ -146,6 +151,9 @@ final class RpoSetCommand extends RpoVerb {
                 .filter(one -> one.limit().isEnforced() && one.limit().belongsTo(mirror, limit.destination()))
                 .map(SourceLimits.Topic::id)
                 .collect(Collectors.toSet());
+        if (limit.maxMs() == 0) {
+            requireNoTimeLimit(present, Set.copyOf(ids(records)));
+        }
         Map<String, RpoLimit> added = new TreeMap<>(records);
         added.values().removeIf(record -> enforced.contains(record.topicId()));
         if (!added.isEmpty()) {
@@ -170,6 +178,21 @@ final class RpoSetCommand extends RpoVerb {
         effect = "the limit is in force";
     }
 
+    /** An enforced limit changes without the observation that keeps limit 0 from breaking a transactional application. */
+    private static void requireNoTimeLimit(SourceLimits present, Set<UUID> selected) {
+        List<String> names = present.topics().stream()
+                .filter(one -> selected.contains(one.id())
+                        && one.limit().isEnforced()
+                        && one.limit().maxMs() > 0)
+                .map(SourceLimits.Topic::name)
+                .toList();
+        if (!names.isEmpty()) {
+            throw new FailedException(
+                    "the check for transactions needs topics without an enforced limit; before you set 0, release the limit of "
+                            + Texts.some(names));
+        }
+    }
+
     private static List<UUID> ids(Map<String, RpoLimit> records) {
         return records.values().stream().map(RpoLimit::topicId).toList();
     }
@@ -182,8 +205,10 @@ final class RpoSetCommand extends RpoVerb {
         Set<String> missing =
                 parties.destination().waiter().until(() -> unconfirmed(parties, names, limit), Set::isEmpty);
         if (!missing.isEmpty()) {
-            throw new FailedException(
-                    "these partitions are not replicated within half of the limit: " + Texts.some(missing));
+            throw new FailedException((limit.maxMs() == 0
+                            ? "these partitions have transactions, which a limit of 0 does not cover, or are not replicated within 2.5 s: "
+                            : "these partitions are not replicated within half of the limit: ")
+                    + Texts.some(missing));
         }
     }
 

@@ -46,7 +46,7 @@ final class RpoCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "0s", "4s", "5500ms", "25h"})
+    @ValueSource(strings = {"1ms", "4s", "5500ms", "25h"})
     void anUnsupportedLimitIsRejected(String max) {
         VerbFixture.refused(cluster, cluster.run("rpo", "set", "west", "--max", max), CliError.BAD_RPO, max);
     }

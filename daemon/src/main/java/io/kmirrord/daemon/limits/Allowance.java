@@ -24,6 +24,7 @@ public final class Allowance {
     private double savedBytes;
     private long savedNanos;
     private boolean paidLast;
+    private boolean unlimited;
     private final YieldedTime yielded = new YieldedTime();
 
     /**
@@ -55,8 +56,13 @@ public final class Allowance {
         return yielded;
     }
 
+    /** Sets whether the partition never yields. Under an RPO limit, the source's write rate drops to 0 just when the catch-up is urgent. */
+    public synchronized void unlimited(boolean value) {
+        unlimited = value;
+    }
+
     synchronized long bytesPerSecond() {
-        return (long) bytesPerSecond;
+        return unlimited ? Long.MAX_VALUE : (long) bytesPerSecond;
     }
 
     /**
@@ -65,7 +71,7 @@ public final class Allowance {
      */
     synchronized boolean pay(long bytes, long nowNanos) {
         double earned = bytesPerSecond * Math.max(0, nowNanos - savedNanos) / SECOND;
-        savedBytes = Math.min(savedBytes + earned, bytes + bytesPerSecond);
+        savedBytes = unlimited ? bytes : Math.min(savedBytes + earned, bytes + bytesPerSecond);
         savedNanos = nowNanos;
         paidLast = savedBytes >= bytes;
         if (paidLast) {

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.daemon.replication.LimitedTopics;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
@@ -31,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +51,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     private final EngineParts parts;
     private final List<EngineShard> shards = new ArrayList<>();
     private final CompactedTopics compacted = new CompactedTopics();
+    private final LimitedTopics limited = new LimitedTopics();
     private final ExecutorService salvaging = Salvage.threads();
     private final LeadershipLookup lookup;
     private final MirrorSources sources;
@@ -72,7 +75,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 new StateEffects(parts.topic(), parts.writer()),
                 new Salvage(parts.salvages(), parts.salvaged(), local, salvaging),
                 parts.settling());
-        queues.forEach(queue -> shards.add(new EngineShard(queue, parts, effects, compacted)));
+        queues.forEach(queue -> shards.add(new EngineShard(queue, parts, effects, compacted, limited)));
         lookup = new LeadershipLookup(parts, compacted);
         parts.node()
                 .repeat(
@@ -365,11 +368,20 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         return sources.of(id.mirror()).thenCompose(source -> source.position(new MirrorPartition(id, topic)));
     }
 
+    public LimitedTopics limited() {
+        return limited;
+    }
+
     /** Returns the status of all actors. Thread-safe. */
     public CompletableFuture<List<ActorStatus>> statuses() {
+        return statusesOf(topicId -> true);
+    }
+
+    /** Returns the status of the actors for some topics. Thread-safe. */
+    public CompletableFuture<List<ActorStatus>> statusesOf(Predicate<UUID> topics) {
         CompletableFuture<List<ActorStatus>> all = CompletableFuture.completedFuture(List.of());
         for (EngineShard shard : shards) {
-            all = all.thenCombine(shard.statuses(), (some, more) -> {
+            all = all.thenCombine(shard.statuses(topics), (some, more) -> {
                 List<ActorStatus> sum = new ArrayList<>(some);
                 sum.addAll(more);
                 return sum;

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.daemon.replication.LimitedTopics;
 import io.kmirrord.daemon.replication.MirrorCopies;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.SourceView;
@@ -14,7 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Owns the actors of its partitions. Its state is confined to its queue; methods post and are thread-safe. */
@@ -27,6 +30,7 @@ final class EngineShard implements AutoCloseable {
     private final EngineParts parts;
     private final Effects effects;
     private final CompactedTopics compacted;
+    private final LimitedTopics limited;
     private final RepeatedCauses causes = new RepeatedCauses();
     private final SplittableRandom random = new SplittableRandom();
     private final Map<PartitionId, PartitionActor> actors = new HashMap<>();
@@ -36,7 +40,9 @@ final class EngineShard implements AutoCloseable {
     /** See {@link WaitingSettings}, by mirror. */
     private final Map<String, Map<String, Long>> waiting = new HashMap<>();
 
-    EngineShard(EventQueue queue, EngineParts parts, Effects effects, CompactedTopics compacted) {
+    EngineShard(
+            EventQueue queue, EngineParts parts, Effects effects, CompactedTopics compacted, LimitedTopics limited) {
+        this.limited = limited;
         this.compacted = compacted;
         this.queue = queue;
         this.parts = parts;
@@ -81,8 +87,8 @@ final class EngineShard implements AutoCloseable {
 
     private MirrorCopies copies(MirrorRuntime mirror, SourceView view) {
         return copies.computeIfAbsent(mirror.name(), name -> {
-            MirrorCopies made =
-                    new MirrorCopies(queue, mirror.copy(parts, topic -> compacted.mayBeCompacted(name, topic)));
+            MirrorCopies made = new MirrorCopies(
+                    queue, mirror.copy(parts, topic -> compacted.mayBeCompacted(name, topic), limited));
             made.view(view);
             made.blocked(blocked.getOrDefault(name, Map.of()));
             return made;
@@ -166,11 +172,13 @@ final class EngineShard implements AutoCloseable {
         });
     }
 
-    /** Returns the status of this shard's actors; never completes when the queue is closed. */
-    CompletableFuture<List<ActorStatus>> statuses() {
+    /** Returns the status of this shard's actors for some topics; never completes when the queue is closed. */
+    CompletableFuture<List<ActorStatus>> statuses(Predicate<UUID> topics) {
         CompletableFuture<List<ActorStatus>> statuses = new CompletableFuture<>();
-        queue.post(() -> statuses.complete(
-                actors.values().stream().map(PartitionActor::status).toList()));
+        queue.post(() -> statuses.complete(actors.values().stream()
+                .filter(actor -> topics.test(actor.partition().id().topicId()))
+                .map(PartitionActor::status)
+                .toList()));
         return statuses;
     }
 

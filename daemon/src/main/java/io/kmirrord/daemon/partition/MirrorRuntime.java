@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.daemon.replication.CopySettings;
+import io.kmirrord.daemon.replication.LimitedTopics;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.daemon.source.SourceWatcher;
@@ -98,7 +99,7 @@ final class MirrorRuntime implements AutoCloseable {
      *
      * @param compacted whether a topic is compacted here, or may be soon; thread-safe
      */
-    CopySettings copy(EngineParts parts, Predicate<String> compacted) {
+    CopySettings copy(EngineParts parts, Predicate<String> compacted, LimitedTopics limited) {
         SourceEffects comparisons = new SourceEffects(
                 new BridgeEffects(parts.bridge()), mirror -> CompletableFuture.completedFuture(source));
         return new CopySettings(
@@ -114,6 +115,7 @@ final class MirrorRuntime implements AutoCloseable {
                 watcher::awaySinceMs,
                 source::blocked,
                 compacted,
+                limited,
                 checks,
                 new java.util.SplittableRandom(),
                 parts.metrics());

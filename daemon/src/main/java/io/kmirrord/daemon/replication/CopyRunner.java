@@ -224,6 +224,7 @@ public final class CopyRunner {
         }
         CopyStep step = machine.step(state, event, random);
         log(step);
+        Progress before = progress();
         state = step.next();
         Progress progress = progress();
         if (progress != null) {
@@ -236,6 +237,11 @@ public final class CopyRunner {
             }
             if (answered) {
                 reportAnswer(progress);
+            }
+            boolean committed = before != null
+                    && progress.log().highWatermark() > before.log().highWatermark();
+            if (committed || event instanceof CopyEvent.Appended) {
+                copies.advanced(this, progress, committed);
             }
         }
         boolean used = false;

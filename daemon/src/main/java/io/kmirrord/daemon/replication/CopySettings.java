@@ -43,6 +43,7 @@ public record CopySettings(
         LongSupplier awaySinceMs,
         Function<String, @Nullable Failure> blocked,
         Predicate<String> compacted,
+        LimitedTopics limited,
         Executor checks,
         RandomGenerator random,
         CopyMeter meter) {}

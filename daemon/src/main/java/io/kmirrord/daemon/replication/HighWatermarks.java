@@ -59,7 +59,8 @@ final class HighWatermarks {
     private static void report(Response.Description description, Map<TopicIdPartition, Requested> requested) {
         for (Response.PartitionDescription partition : description.partitions()) {
             Requested who = requested.get(partition.partition());
-            if (who != null) {
+            // Under a later leader, the high watermark may cover the local writes that follow a failover.
+            if (who != null && partition.leaderEpoch() <= who.runner().target().leaderEpoch()) {
                 who.runner().handle(new CopyEvent.HighWatermark(who.attempt(), partition.highWatermark()));
             }
         }

@@ -43,6 +43,7 @@ public final class MirrorCopies implements AutoCloseable {
     private final CopyBridge bridge;
     private final SourceQueries asker;
     private final HighWatermarks highWatermarks;
+    private final AwaitedCommits awaited;
     private final SourceEnds sourceEnds;
     private final ContentChecks checks;
     private final Set<CopyRunner> runners = new LinkedHashSet<>();
@@ -66,6 +67,7 @@ public final class MirrorCopies implements AutoCloseable {
         bridge = new CopyBridge(settings.bridge());
         asker = new SourceQueries(settings.source());
         highWatermarks = new HighWatermarks(queue, settings.bridge());
+        awaited = new AwaitedCommits(queue, settings.bridge());
         sourceEnds = new SourceEnds(queue, settings.source());
         checks = new ContentChecks(queue, settings);
         proofs = new ContinuityChecks(this, queue);
@@ -179,6 +181,18 @@ public final class MirrorCopies implements AutoCloseable {
     /** A copy under way lacks records, or replicas of them. */
     void unsettled(CopyRunner runner) {
         unsettled.add(runner);
+    }
+
+    /** An append has completed, or the high watermark has risen. */
+    void advanced(CopyRunner runner, Progress progress, boolean committed) {
+        if (settings.limited().isSynchronous(runner.target().partition().topicId())) {
+            if (committed) {
+                settings.limited().committed(runner.target().partition(), progress.log());
+            }
+            if (progress.wantsHighWatermark()) {
+                awaited.add(runner);
+            }
+        }
     }
 
     /** Asks for local high watermarks that no append will report; to be called several times a second. */
@@ -304,6 +318,9 @@ public final class MirrorCopies implements AutoCloseable {
     void fetch(CopyRunner runner, CopyEffect.Fetch fetch) {
         TopicIdPartition partition = new TopicIdPartition(runner.sourceId(), name(runner));
         long behind = runner.bytesBehind();
+        runner.allowance()
+                .unlimited(
+                        settings.limited().contains(runner.target().partition().topicId()));
         FetchPosition position = new FetchPosition(
                 partition,
                 fetch.offset(),

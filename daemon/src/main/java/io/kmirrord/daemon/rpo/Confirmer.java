@@ -6,6 +6,7 @@ import io.kmirrord.bridge.rpo.Confirmations.Position;
 import io.kmirrord.bridge.rpo.Confirmations.Standing;
 import io.kmirrord.bridge.rpo.Confirmations.Status;
 import io.kmirrord.bridge.rpo.Exposure;
+import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
@@ -41,6 +42,9 @@ final class Confirmer {
     /** Several, because one can hang on a dead broker until its timeout. */
     private static final int METADATA_IN_FLIGHT = 8;
 
+    /** Per leader, below the number that a connection pipelines. Further commits wait for the next push or round. */
+    private static final int PUSHES_IN_FLIGHT = 60;
+
     /** A partition that the local broker leads, with its recorded limit. */
     record Local(String topic, RpoLimit limit, Position position) {
         TopicPartition name() {
@@ -63,6 +67,9 @@ final class Confirmer {
     private final Map<String, ClusterMetadata.Topic> metadata = new HashMap<>();
     private final Map<TopicPartition, Seen> seen = new HashMap<>();
     private final Map<String, RpoLimit> disproved = new HashMap<>();
+    private final Map<TopicIdPartition, Integer> leaders = new HashMap<>();
+    private final Map<TopicIdPartition, Position> unsent = new HashMap<>();
+    private final Map<Integer, List<CompletableFuture<?>>> pushed = new HashMap<>();
     private List<Local> partitions = List.of();
     private long lookedUpMs;
     private long warnAtMs;
@@ -89,6 +96,9 @@ final class Confirmer {
             byLeader.computeIfAbsent(leader(one), key -> new ArrayList<>()).add(one);
         }
         doubtsLeaders |= byLeader.remove(-1) != null;
+        unsent.clear();
+        leaders.clear();
+        byLeader.forEach((leader, led) -> led.forEach(one -> leaders.put(id(one.position()), leader)));
         if (client == null || current.isEmpty()) {
             return;
         }
@@ -104,6 +114,27 @@ final class Confirmer {
             lookedUpMs = nowMs;
             doubtsLeaders = false;
         }
+    }
+
+    /** Confirms commits between two rounds, without waiting for earlier responses. Partitions that the last round lacked are ignored. */
+    void push(WireClient client, List<Position> commits, long nowMs) {
+        commits.stream().filter(one -> leaders.containsKey(id(one))).forEach(one -> unsent.put(id(one), one));
+        Map<Integer, List<Position>> byLeader =
+                unsent.values().stream().collect(Collectors.groupingBy(one -> leaders.getOrDefault(id(one), -1)));
+        byLeader.forEach((leader, positions) -> {
+            List<CompletableFuture<?>> sent = pushed.computeIfAbsent(leader, key -> new ArrayList<>());
+            // The rounds read the standings.
+            sent.removeIf(response -> consumed(response, nowMs, receipt -> {}));
+            if (sent.size() < PUSHES_IN_FLIGHT) {
+                sent.add(client.exchange(
+                        leader, Confirmations.TAG, new Confirmations(mirror, destination, positions).toBytes()));
+                positions.forEach(one -> unsent.remove(id(one)));
+            }
+        });
+    }
+
+    private static TopicIdPartition id(Position position) {
+        return new TopicIdPartition(position.topicId(), position.partition());
     }
 
     private int leader(Local one) {

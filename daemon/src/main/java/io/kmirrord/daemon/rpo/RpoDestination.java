@@ -2,11 +2,15 @@
 package io.kmirrord.daemon.rpo;
 
 import io.kmirrord.bridge.rpo.Confirmations;
+import io.kmirrord.bridge.rpo.Limit;
+import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.dispatch.NodeRequests;
 import io.kmirrord.daemon.partition.ActorStatus;
+import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.daemon.partition.SourceConnection;
 import io.kmirrord.daemon.replication.CopyPhase;
+import io.kmirrord.daemon.replication.LogEnd;
 import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
@@ -36,10 +40,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +56,9 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
     /** Without limits. The record of a new one triggers a round. */
     private static final Duration IDLE = Duration.ofSeconds(30);
 
+    /** Commits within this time share a request, which bounds the rate of requests to a source broker. */
+    private static final Duration LINGER = Duration.ofMillis(1);
+
     private static final long PROFILES_MS = 5_000;
 
     private record Wanted(RecordValue.Mirror definition, Map<String, RpoLimit> limits) {}
@@ -60,22 +67,24 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
 
     private final RpoParts parts;
     private final SourceClients sources;
-    private final Supplier<CompletableFuture<List<ActorStatus>>> statuses;
+    private final Engine engine;
     private final AlarmWriter alarms;
     private final TaskThread thread = new TaskThread("kmirrord-rpo-confirm", "RPO limits");
     private final TaskThread.Task rounds;
+    private final TaskThread.Task pushes;
+    private final Map<TopicIdPartition, LogEnd> commits = new ConcurrentHashMap<>();
     private final Map<String, Confirmer> confirmers = new HashMap<>();
     private final Map<String, Connected> connections = new ConcurrentHashMap<>();
     private CompletableFuture<Void> withdrawing = CompletableFuture.completedFuture(null);
     private long profilesReadMs = nowMs();
 
-    public RpoDestination(
-            RpoParts parts, SourceClients sources, Supplier<CompletableFuture<List<ActorStatus>>> statuses) {
+    public RpoDestination(RpoParts parts, SourceClients sources, Engine engine) {
         this.parts = parts;
         this.sources = sources;
-        this.statuses = statuses;
+        this.engine = engine;
         this.alarms = new AlarmWriter(parts, false);
         this.rounds = new TaskThread.Task("confirmation of progress", false, parts.backoff(), this::round);
+        this.pushes = new TaskThread.Task("confirmation of commits", false, parts.backoff(), this::push);
     }
 
     /** Starts the rounds. The threads end with the dispatcher. Does not block. */
@@ -90,7 +99,11 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
                 });
         requests.serve(DaemonRequest.RpoCheck.class, thread, RpoParts.UNWRITTEN, (view, key, request) -> {
             // Two rounds bring a new response. The wait also paces the command, which repeats the request.
-            long dueMs = nowMs() + 2 * EVERY.toMillis();
+            // Limit 0 waits longer, so that a partition within half of its window has confirmed all earlier
+            // acknowledgements.
+            boolean synchronous = view.rpoLimits(key.mirror()).values().stream()
+                    .noneMatch(limit -> limit.attempt() == request.attempt() && limit.maxMs() > 0);
+            long dueMs = nowMs() + (synchronous ? Limit.windowMs(0) / 2 : 2 * EVERY.toMillis());
             return () -> nowMs() < dueMs
                     ? Optional.empty()
                     : parts.done(confirmer(key.mirror()).meeting(request, nowMs()));
@@ -115,7 +128,14 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
         Map<String, Wanted> wanted = Calls.await(() -> parts.topic().read(RpoDestination::wanted));
         confirmers.keySet().retainAll(wanted.keySet());
         closeOutdated(wanted);
-        List<ActorStatus> actors = wanted.isEmpty() ? List.of() : Calls.await(statuses);
+        Map<UUID, Long> limitsMs = new HashMap<>();
+        wanted.values()
+                .forEach(one -> one.limits()
+                        .values()
+                        .forEach(limit -> limitsMs.merge(limit.topicId(), limit.maxMs(), Math::min)));
+        engine.limited().set(limitsMs, this::committed);
+        List<ActorStatus> actors =
+                wanted.isEmpty() ? List.of() : Calls.await(() -> engine.statusesOf(limitsMs::containsKey));
         List<RpoReport.Alarm> found = new ArrayList<>();
         List<StateRecord> withdrawn = new ArrayList<>();
         wanted.forEach((mirror, one) -> {
@@ -139,6 +159,23 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
         }
         alarms.report(found);
         return wanted.isEmpty() ? IDLE : EVERY;
+    }
+
+    private void committed(TopicIdPartition partition, LogEnd log) {
+        commits.put(partition, log);
+        thread.after(LINGER, pushes);
+    }
+
+    private @Nullable Duration push() {
+        List<Confirmations.Position> positions = new ArrayList<>();
+        commits.forEach((partition, log) -> {
+            commits.remove(partition, log);
+            positions.add(new Confirmations.Position(
+                    partition.topicId(), partition.partition(), log.highWatermark(), log.lastEpoch()));
+        });
+        connections.forEach(
+                (mirror, connected) -> confirmer(mirror).push(connected.source().client(), positions, nowMs()));
+        return null;
     }
 
     private static Map<String, Wanted> wanted(StateView view) {

@@ -105,7 +105,8 @@ public final class RpoSource {
             String mirror = Names.isMirror(limit.mirror()) ? limit.mirror() : Limit.UNREADABLE.mirror();
             boolean exceeded = exposure.exceeds(limit.maxMs());
             if (limit.isEnforced() && (exceeded || exposure.ageMs() >= 0)) {
-                ratios.merge(mirror, exceeded ? 1 : (double) exposure.ageMs() / limit.maxMs(), Math::max);
+                ratios.merge(
+                        mirror, exceeded ? 1 : (double) exposure.ageMs() / Limit.windowMs(limit.maxMs()), Math::max);
                 if (exposure.nears(limit.maxMs())) {
                     found.add(new RpoReport.Alarm(mirror, topic.name(), exceeded));
                 }

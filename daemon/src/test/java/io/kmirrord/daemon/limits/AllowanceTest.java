@@ -45,4 +45,13 @@ final class AllowanceTest {
         assertThat(allowance.pay(10_000, START + 10 * SECOND)).isTrue();
         assertThat(allowance.pay(1, START + 10 * SECOND)).isFalse();
     }
+
+    @Test
+    void anRpoLimitPaysForEveryFetchUntilItIsReleased() {
+        sourceAt(0, 0, true);
+        allowance.unlimited(true);
+        assertThat(allowance.pay(1 << 20, START)).isTrue();
+        allowance.unlimited(false);
+        assertThat(allowance.pay(1 << 20, START)).isFalse();
+    }
 }

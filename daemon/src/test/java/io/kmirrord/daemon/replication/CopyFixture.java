@@ -63,6 +63,7 @@ abstract class CopyFixture {
     volatile CompletableFuture<LastBatch> tail =
             CompletableFuture.completedFuture(new LastBatch(Tail.ABSENT, null, -1));
     final FetchPace pace = new FetchPace(System::nanoTime, queue::schedule);
+    final LimitedTopics limited = new LimitedTopics();
     final MirrorCopies copies = new MirrorCopies(
             queue,
             new CopySettings(
@@ -78,6 +79,7 @@ abstract class CopyFixture {
                     () -> -1,
                     topic -> null,
                     topic -> compacted,
+                    limited,
                     ForkJoinPool.commonPool(),
                     new SplittableRandom(1),
                     new Meter()));

@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -340,5 +341,38 @@ final class MirrorCopiesTest extends CopyFixture {
         queue.post(() -> settled.complete(null));
         settled.join();
         assertThat(metered).hasValue(0);
+    }
+
+    @Test
+    void commitsAreReportedAtAnRpoLimitOfZero() {
+        AtomicLong committed = new AtomicLong();
+        limited.set(Map.of(ID, 0L), (partition, log) -> committed.set(log.highWatermark()));
+        fill(P0, 0, 10, 3);
+        view(ID, 3);
+        led(P0, 13);
+        await(() -> committed.get() == 50);
+    }
+
+    @Test
+    void theHighWatermarkOfALaterLeaderIsNoCommit() {
+        AtomicLong committed = new AtomicLong();
+        limited.set(Map.of(ID, 0L), (partition, log) -> committed.set(log.highWatermark()));
+        bridge.rule(
+                request -> request instanceof Request.Await ? new BridgeException(ErrorCode.TIMEOUT, "slow") : null);
+        fill(P0, 0, 1, 3);
+        view(ID, 3);
+        led(P0, 13);
+        await(() -> committed.get() == 5);
+        bridge.log(P0).lag(5);
+        fill(P0, 5, 1, 3);
+        await(() -> !bridge.requests(Request.Await.class).isEmpty());
+        synchronized (bridge) {
+            bridge.log(P0).leaderEpoch(14);
+            bridge.log(P0).end(100);
+        }
+        int polls = bridge.requests(Request.Describe.class).size();
+        await(() ->
+                committed.get() > 5 || bridge.requests(Request.Describe.class).size() > polls + 1);
+        assertThat(committed).hasValue(5);
     }
 }

@@ -13,6 +13,7 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,5 +108,25 @@ final class ConfirmerTest {
         runUntil(1_000);
         assertThat(confirmer.meeting(CHECK, nowMs)).isEmpty();
         assertThat(confirmer.disproved(RECORDED)).isEmpty();
+    }
+
+    @Test
+    void commitsAreSentWithoutWaitingButDoNotPileUpForAHangingBroker() {
+        runUntil(1_000);
+        List<Position> sent = new ArrayList<>();
+        CompletableFuture<Optional<byte[]>> response = new CompletableFuture<>();
+        source.agent((broker, payload) -> {
+            assertThat(broker).isEqualTo(1);
+            sent.addAll(Confirmations.parse(payload).positions());
+            return response;
+        });
+        for (int offset = 1; offset <= 1_000; offset++) {
+            confirmer.push(source, List.of(new Position(LIMIT.topicId(), 1, offset, 0)), nowMs);
+        }
+        assertThat(sent).hasSizeBetween(2, 64);
+        sent.clear();
+        response.complete(Optional.empty());
+        confirmer.push(source, List.of(new Position(new UUID(9, 9), 1, 7, 0)), nowMs);
+        assertThat(sent).containsExactly(new Position(LIMIT.topicId(), 1, 1_000, 0));
     }
 }

@@ -33,7 +33,7 @@ public record Confirmations(String mirror, String destination, List<Position> po
     public enum Status {
         /** The position includes every record that is older than the exposure's age. */
         CONFIRMED,
-        /** The position is missing, too low, or not in the leader's log. */
+        /** The position is missing, too low or not in the leader's log; or, at limit 0, a transaction was open recently. */
         UNCONFIRMED,
         NOT_LEADER,
         /** The leader has no limit of this mirror for the topic. */

@@ -24,11 +24,11 @@ public record Exposure(long ageMs, long waitingMs) {
 
     /** Returns whether writes are rejected for another reason than a recent election. */
     public boolean exceeds(long maxMs) {
-        return ageMs >= maxMs || waitingMs >= ELECTION_MS;
+        return ageMs >= Limit.windowMs(maxMs) || waitingMs >= ELECTION_MS;
     }
 
     /** Returns whether at least half of a limit is used. */
     public boolean nears(long maxMs) {
-        return exceeds(maxMs / 2);
+        return ageMs >= Limit.windowMs(maxMs) / 2 || exceeds(maxMs);
     }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * <p>Text form: {@code v1;<attempt>;<step>;<maxMs>;<mirror>;<destination>;<principal>,...}, with URL-encoded names.
  *
  * @param attempt orders the commands; a later attempt replaces an earlier one
+ * @param maxMs 0 delays each acknowledgement until the destination has confirmed its records
  * @param destination cluster id of the mirror
  * @param principals that may confirm progress; each destination host can have its own
  */
@@ -52,6 +53,16 @@ public record Limit(long attempt, Step step, long maxMs, String mirror, String d
     /** Returns the same attempt at another step. */
     public Limit at(Step next) {
         return new Limit(attempt, next, maxMs, mirror, destination, principals);
+    }
+
+    /** Returns whether a limit is 0, or within the accepted range. */
+    public static boolean isAccepted(long maxMs) {
+        return maxMs == 0 || (maxMs >= LOWEST_MS && maxMs <= HIGHEST_MS);
+    }
+
+    /** Returns for how long a leader appends without a confirmation. At limit 0, it does not acknowledge those records. */
+    public static long windowMs(long maxMs) {
+        return Math.max(maxMs, LOWEST_MS);
     }
 
     public boolean isEnforced() {
@@ -92,9 +103,9 @@ public record Limit(long attempt, Step step, long maxMs, String mirror, String d
                     + "' is not of the form v1;<attempt>;<step>;<maxMs>;<mirror>;<destination>;<principals>");
         }
         long maxMs = Long.parseLong(fields[3]);
-        if (maxMs < LOWEST_MS || maxMs > HIGHEST_MS) {
+        if (!isAccepted(maxMs)) {
             throw new IllegalArgumentException(
-                    "an RPO limit of " + maxMs + " ms; accepted: " + LOWEST_MS + " to " + HIGHEST_MS);
+                    "an RPO limit of " + maxMs + " ms; accepted: 0, or " + LOWEST_MS + " to " + HIGHEST_MS);
         }
         return new Limit(
                 Long.parseLong(fields[1]),

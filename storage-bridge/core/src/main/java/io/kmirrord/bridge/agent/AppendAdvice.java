@@ -15,8 +15,11 @@ final class AppendAdvice {
 
     @Advice.OnMethodEnter(suppress = Throwable.class, skipOn = Advice.OnNonDefaultValue.class)
     static @Nullable Object enter(
-            @Advice.This Object log, @Advice.Argument(1) int leaderEpoch, @Advice.Argument(2) Object origin) {
-        return Hooks.beforeAppend(log, leaderEpoch, origin);
+            @Advice.This Object log,
+            @Advice.Argument(0) Object records,
+            @Advice.Argument(1) int leaderEpoch,
+            @Advice.Argument(2) Object origin) {
+        return Hooks.beforeAppend(log, records, leaderEpoch, origin);
     }
 
     @Advice.OnMethodExit

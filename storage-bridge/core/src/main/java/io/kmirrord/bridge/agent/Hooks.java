@@ -97,9 +97,9 @@ public final class Hooks {
     }
 
     /** Returns null to append, else what the advice is to throw or to return instead. */
-    public static @Nullable Object beforeAppend(Object log, int leaderEpoch, Object origin) {
+    public static @Nullable Object beforeAppend(Object log, Object records, int leaderEpoch, Object origin) {
         try {
-            return target.beforeAppend(log, leaderEpoch, origin);
+            return target.beforeAppend(log, records, leaderEpoch, origin);
         } catch (Throwable t) {
             failed("appendAsLeader", t);
             return null;

@@ -65,8 +65,8 @@ public final class BrokerHooks implements HookTarget {
         this.resets = new ResetKeeper(node.line().log());
         Refusals refusals = new Refusals(node.line().log(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         this.gate = new Gate(node.fences(), resets, refusals);
-        this.produce = new ProduceHook(
-                node.fences(), refusals, node.line().log(), new Retries(node.fences(), resets, node.line()));
+        this.produce =
+                new ProduceHook(node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()));
         this.moved = new MovedClients(node.fences(), node.line().clients(), node::movable);
     }
 
@@ -143,8 +143,8 @@ public final class BrokerHooks implements HookTarget {
     }
 
     @Override
-    public @Nullable Object beforeAppend(Object log, int leaderEpoch, Object origin) {
-        return gate.decide((UnifiedLog) log, leaderEpoch, (AppendOrigin) origin);
+    public @Nullable Object beforeAppend(Object log, Object records, int leaderEpoch, Object origin) {
+        return gate.decide((UnifiedLog) log, records, leaderEpoch, (AppendOrigin) origin);
     }
 
     @Override
@@ -175,6 +175,12 @@ public final class BrokerHooks implements HookTarget {
             if (gate.fenceOf(log.get()) != null) {
                 Uploads.correctLocalStart(log.get());
             }
+            node.fences()
+                    .rpo()
+                    .epochChanged(
+                            log.get().topicId().orElse(Uuid.ZERO_UUID),
+                            partition.partitionId(),
+                            partition.getLeaderEpoch());
         }
     }
 

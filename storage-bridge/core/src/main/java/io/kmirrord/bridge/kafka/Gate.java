@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.kafka.rpo.DelayedResponse;
 import io.kmirrord.bridge.wire.Phase;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -43,13 +44,13 @@ final class Gate {
      * fence is never appended to because something went wrong here.
      */
     @Nullable
-    Object decide(UnifiedLog log, int leaderEpoch, AppendOrigin origin) {
+    Object decide(UnifiedLog log, Object records, int leaderEpoch, AppendOrigin origin) {
         RuntimeException held = origin == AppendOrigin.CLIENT && fences.anyHold() ? held(log) : null;
         if (held != null) {
             return held;
         }
         RuntimeException limited =
-                origin == AppendOrigin.CLIENT && !fences.rpo().isEmpty() ? limited(log, leaderEpoch) : null;
+                origin == AppendOrigin.CLIENT && !fences.rpo().isEmpty() ? limited(log, records, leaderEpoch) : null;
         if (limited != null) {
             return limited;
         }
@@ -76,13 +77,17 @@ final class Gate {
         }
     }
 
-    private @Nullable RuntimeException limited(UnifiedLog log, int leaderEpoch) {
+    private @Nullable RuntimeException limited(UnifiedLog log, Object records, int leaderEpoch) {
         Uuid topicId = log.topicId().orElse(Uuid.ZERO_UUID);
         if (!fences.rpo().enforces(topicId)) {
             return null;
         }
         try {
             String reason = fences.rpo().rejection(topicId, log.topicPartition(), leaderEpoch);
+            if (reason == null && fences.rpo().isSynchronous(topicId) && !DelayedResponse.covers(records)) {
+                reason = "topic '" + log.topicPartition().topic()
+                        + "' has an RPO limit of 0 that was not applied to this request; retry";
+            }
             return reason == null
                     ? null
                     : new NotEnoughReplicasException(

@@ -69,11 +69,12 @@ public interface HookTarget {
      * Decides on an append at the leader, under the partition's read lock.
      *
      * @param log the UnifiedLog
+     * @param records the MemoryRecords
      * @param leaderEpoch of the leadership that appends
      * @param origin an AppendOrigin
      * @return null to append; else a RuntimeException to throw, or the LogAppendInfo to answer with, instead
      */
-    default @Nullable Object beforeAppend(Object log, int leaderEpoch, Object origin) {
+    default @Nullable Object beforeAppend(Object log, Object records, int leaderEpoch, Object origin) {
         return null;
     }
 
@@ -173,9 +174,9 @@ public interface HookTarget {
     }
 
     /**
-     * A produce request with fenced partitions.
+     * A produce request with fenced partitions, or with a delayed response.
      *
-     * @param entries what is left of the request; null if nothing is, and the callback has been called
+     * @param entries what is left of the request; null if nothing is, and the hook sends the response
      * @param callback takes the answers of what is left and adds the refusals
      */
     record ProduceSplit(@Nullable Object entries, Object callback) {}

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka;
 
 import io.kmirrord.bridge.kafka.HookTarget.ProduceSplit;
+import io.kmirrord.bridge.kafka.rpo.DelayedResponse;
 import io.kmirrord.bridge.wire.JournalTopics;
 import io.kmirrord.bridge.wire.Phase;
 import java.util.HashMap;
@@ -32,13 +33,14 @@ import scala.runtime.BoxedUnit;
  */
 final class ProduceHook {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
+    private static final int TRANSACTIONAL = 0x10;
 
     private final FenceView fences;
     private final Refusals refusals;
-    private final LogLine line;
+    private final BrokerLine line;
     private final Retries retries;
 
-    ProduceHook(FenceView fences, Refusals refusals, LogLine line, Retries retries) {
+    ProduceHook(FenceView fences, Refusals refusals, BrokerLine line, Retries retries) {
         this.fences = fences;
         this.refusals = refusals;
         this.line = line;
@@ -56,36 +58,48 @@ final class ProduceHook {
         }
         Map<TopicIdPartition, Object> rest = new HashMap<>();
         Map<TopicIdPartition, PartitionResponse> refused = new HashMap<>();
+        DelayedResponse delayed = new DelayedResponse(fences.rpo());
         CollectionConverters.asJava(entries).forEach((partition, records) -> {
-            PartitionResponse refusal = refusal(replicaManager, partition, records);
+            Uuid topicId = topicId(replicaManager, partition);
+            Option<Partition> synchronous = fences.rpo().isSynchronous(topicId)
+                    ? replicaManager.onlinePartition(partition.topicPartition())
+                    : Option.empty();
+            if (synchronous.isDefined()) {
+                delayed.add(partition, topicId, synchronous.get()::getLeaderEpoch);
+            }
+            PartitionResponse refusal = refusal(replicaManager, topicId, partition, records);
             if (refusal == null) {
                 rest.put(partition, records);
             } else {
                 refused.put(partition, refusal);
             }
         });
-        if (refused.isEmpty()) {
+        if (refused.isEmpty() && delayed.isEmpty()) {
             return null;
-        }
-        scala.collection.Map<TopicIdPartition, PartitionResponse> answers = CollectionConverters.asScala(refused);
-        if (rest.isEmpty()) {
-            callback.apply(answers);
-            return new ProduceSplit(null, callback);
         }
         Function1<scala.collection.Map<TopicIdPartition, PartitionResponse>, BoxedUnit> merging = others -> {
             Map<TopicIdPartition, PartitionResponse> all = new HashMap<>(refused);
             all.putAll(CollectionConverters.asJava(others));
-            return callback.apply(CollectionConverters.asScala(all));
+            if (delayed.isEmpty()) {
+                return callback.apply(CollectionConverters.asScala(all));
+            }
+            delayed.send(all, checked -> callback.apply(CollectionConverters.asScala(checked)));
+            return BoxedUnit.UNIT;
         };
-        return new ProduceSplit(CollectionConverters.asScala(rest), merging);
+        if (rest.isEmpty()) {
+            merging.apply(CollectionConverters.asScala(Map.<TopicIdPartition, PartitionResponse>of()));
+            return new ProduceSplit(null, callback);
+        }
+        ProduceSplit split = new ProduceSplit(CollectionConverters.asScala(rest), merging);
+        delayed.announce(rest);
+        return split;
     }
 
     private @Nullable PartitionResponse refusal(
-            ReplicaManager replicaManager, TopicIdPartition partition, Object records) {
-        Uuid topicId = topicId(replicaManager, partition);
+            ReplicaManager replicaManager, Uuid topicId, TopicIdPartition partition, Object records) {
         String topic = partition.topic();
         if (topic.startsWith(JournalTopics.TOPIC_PREFIX)) {
-            String clientId = line.clientId();
+            String clientId = line.log().clientId();
             return clientId != null && clientId.startsWith(JournalTopics.CLIENT_ID_PREFIX)
                     ? null
                     : refuse(Errors.POLICY_VIOLATION, topic, FenceText.journal(topic));
@@ -99,6 +113,13 @@ final class ProduceHook {
         String held = fences.closedByHold(topicId, partition.topicPartition());
         if (held != null) {
             return refuse(Errors.NOT_ENOUGH_REPLICAS, topic, held);
+        }
+        if (fences.rpo().isSynchronous(topicId) && isTransactional(records)) {
+            return refuse(
+                    Errors.POLICY_VIOLATION,
+                    topic,
+                    "topic '" + topic
+                            + "' has an RPO limit of 0, which does not cover transactions; write without a transaction, or set a limit of 5s or more with `mirrorctl rpo set`");
         }
         String limited = fences.rpo().enforces(topicId) ? limited(replicaManager, topicId, partition) : null;
         if (limited != null) {
@@ -117,6 +138,11 @@ final class ProduceHook {
             case DELAY -> refuse(Errors.NOT_ENOUGH_REPLICAS, topic, FenceText.delay(topic, fence));
             case PASS, RESET_AND_PASS, SWALLOW -> null;
         };
+    }
+
+    /** Kafka has checked that the records are exactly one batch. */
+    private boolean isTransactional(Object records) {
+        return (line.partition().bytes(records).slice().getShort(BatchId.ATTRIBUTES) & TRANSACTIONAL) != 0;
     }
 
     /** Kafka logs an error for each rejection by the gate. A former leader is left to Kafka, whose error redirects the client. */
@@ -156,7 +182,7 @@ final class ProduceHook {
      */
     private boolean hasMoved(Object records) {
         try {
-            return fences.isFromElsewhere(line.producerId(records));
+            return fences.isFromElsewhere(line.log().producerId(records));
         } catch (RuntimeException e) {
             LOG.debug("a produce request whose batches cannot be read is refused", e);
             return false;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The gate on the broker's own log. */
 final class GateTest {
+    private static final Object RECORDS = new Object();
     private static final int STOP_EPOCH = 1 << 20;
 
     @TempDir
@@ -52,9 +53,9 @@ final class GateTest {
     @Test
     void anUnfencedTopicPasses() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
-            assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT)).isNull();
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT)).isNull();
             fence(new Uuid(1, 2), "v1;dr;1;MIRRORING;-1;");
-            assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT)).isNull();
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT)).isNull();
         }
     }
 
@@ -65,10 +66,11 @@ final class GateTest {
             for (String step : List.of("DRAINING", "CLOSED", "COMMITTED", "RELEASED")) {
                 Map<String, String> hold = Map.of("kmirrord.hold." + RealLog.TOPIC_ID, "v1;1;" + step + ";0;dr;east");
                 fences.load(new ConfigurationsImage(Map.of(resource, new ConfigurationImage(resource, hold))));
-                assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT) instanceof NotEnoughReplicasException)
+                assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT) instanceof NotEnoughReplicasException)
                         .as(step)
                         .isEqualTo(step.startsWith("C"));
-                assertThat(gate.decide(real.log, 1, AppendOrigin.COORDINATOR)).isNull();
+                assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
+                        .isNull();
             }
         }
     }
@@ -78,7 +80,7 @@ final class GateTest {
         try (RealLog real = new RealLog(dir, "orders")) {
             for (String phase : new String[] {"PREPARING", "MIRRORING"}) {
                 fence(phase, -1, "");
-                assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT))
+                assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT))
                         .asInstanceOf(InstanceOfAssertFactories.throwable(PolicyViolationException.class))
                         .hasMessageContaining("'orders'")
                         .hasMessageContaining("'dr'")
@@ -87,9 +89,11 @@ final class GateTest {
                         .doesNotContain("failover");
             }
             fence("STOPPING", STOP_EPOCH, "");
-            assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT)).isInstanceOf(NotEnoughReplicasException.class);
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT))
+                    .isInstanceOf(NotEnoughReplicasException.class);
             fence("STOPPED", STOP_EPOCH, "");
-            assertThat(gate.decide(real.log, STOP_EPOCH, AppendOrigin.CLIENT)).isNull();
+            assertThat(gate.decide(real.log, RECORDS, STOP_EPOCH, AppendOrigin.CLIENT))
+                    .isNull();
         }
     }
 
@@ -110,10 +114,11 @@ final class GateTest {
     void markersAreAppendedBeforeTheCutAndNeverAnsweredWithARetriableError() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             fence("PREPARING", -1, "");
-            assertThat(gate.decide(real.log, 1, AppendOrigin.COORDINATOR)).isNull();
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
+                    .isNull();
             for (String phase : new String[] {"MIRRORING", "STOPPING"}) {
                 fence(phase, -1, "");
-                assertThat(gate.decide(real.log, 1, AppendOrigin.COORDINATOR))
+                assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
                         .isInstanceOf(UnsupportedForMessageFormatException.class);
             }
         }
@@ -126,7 +131,7 @@ final class GateTest {
         try (RealLog real = new RealLog(dir, "orders")) {
             fence("MIRRORING", -1, "");
             long end = real.log.logEndOffset();
-            assertThat(ofCoordinator.decide(real.log, 1, AppendOrigin.COORDINATOR))
+            assertThat(ofCoordinator.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
                     .isInstanceOfSatisfying(LogAppendInfo.class, answer -> {
                         assertThat(answer.numMessages())
                                 .as("counted by the broker")
@@ -136,9 +141,9 @@ final class GateTest {
                                 .isEqualTo(-1);
                     });
             assertThat(real.log.logEndOffset()).isEqualTo(end);
-            assertThat(ofCoordinator.decide(real.log, 1, AppendOrigin.CLIENT))
+            assertThat(ofCoordinator.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT))
                     .isInstanceOf(PolicyViolationException.class);
-            assertThat(ofOperator.decide(real.log, 1, AppendOrigin.COORDINATOR))
+            assertThat(ofOperator.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
                     .isInstanceOf(UnsupportedForMessageFormatException.class);
         }
     }
@@ -177,9 +182,11 @@ final class GateTest {
     void exceptionsOpenOnePartitionAlone() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             fence("STOPPING", STOP_EPOCH, "0=STOPPED");
-            assertThat(gate.decide(real.log, STOP_EPOCH, AppendOrigin.CLIENT)).isNull();
+            assertThat(gate.decide(real.log, RECORDS, STOP_EPOCH, AppendOrigin.CLIENT))
+                    .isNull();
             fence("STOPPED", STOP_EPOCH, "0=STOPPING");
-            assertThat(gate.decide(real.log, STOP_EPOCH, AppendOrigin.CLIENT)).isNotNull();
+            assertThat(gate.decide(real.log, RECORDS, STOP_EPOCH, AppendOrigin.CLIENT))
+                    .isNotNull();
         }
     }
 
@@ -187,8 +194,9 @@ final class GateTest {
     void aFenceThatCannotBeReadFences() throws IOException {
         try (RealLog real = new RealLog(dir, "orders")) {
             fence(RealLog.TOPIC_ID, "v9;whatever");
-            assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT)).isInstanceOf(PolicyViolationException.class);
-            assertThat(gate.decide(real.log, 1, AppendOrigin.COORDINATOR))
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT))
+                    .isInstanceOf(PolicyViolationException.class);
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
                     .isInstanceOf(UnsupportedForMessageFormatException.class);
             assertThat(fences.anyFence()).isTrue();
             assertThat(fences.fences()).isEmpty();
@@ -199,8 +207,9 @@ final class GateTest {
     void internalTopicsAreNeverFenced() throws IOException {
         try (RealLog real = new RealLog(dir, "__consumer_offsets")) {
             fence("MIRRORING", -1, "");
-            assertThat(gate.decide(real.log, 1, AppendOrigin.COORDINATOR)).isNull();
-            assertThat(gate.decide(real.log, 1, AppendOrigin.CLIENT)).isNull();
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
+                    .isNull();
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT)).isNull();
         }
     }
 
@@ -210,11 +219,12 @@ final class GateTest {
             throw new OutOfMemoryError("thrown by a test");
         });
         try (RealLog real = new RealLog(dir, "orders")) {
-            assertThat(failing.decide(real.log, 1, AppendOrigin.CLIENT)).isNull();
+            assertThat(failing.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT))
+                    .isNull();
             assertThat(failing.refuseDelete(real.log)).isNull();
             fence("MIRRORING", -1, "");
             for (AppendOrigin origin : new AppendOrigin[] {AppendOrigin.CLIENT, AppendOrigin.COORDINATOR}) {
-                assertThat(failing.decide(real.log, 1, origin)).isInstanceOf(NotEnoughReplicasException.class);
+                assertThat(failing.decide(real.log, RECORDS, 1, origin)).isInstanceOf(NotEnoughReplicasException.class);
             }
             assertThat(failing.refuseDelete(real.log)).isInstanceOf(NotEnoughReplicasException.class);
         }
@@ -225,21 +235,22 @@ final class GateTest {
         try (RealLog real = new RealLog(dir, "orders")) {
             real.mirrored(3, 50, 0);
             fence("STOPPED", STOP_EPOCH, "");
-            assertThat(gate.decide(real.log, STOP_EPOCH, AppendOrigin.CLIENT)).isNull();
+            assertThat(gate.decide(real.log, RECORDS, STOP_EPOCH, AppendOrigin.CLIENT))
+                    .isNull();
             assertThat(real.log.producerIdCount()).isZero();
             real.mirrored(3, 50, 0); // what no leader does: shows whether the reset runs again
-            gate.decide(real.log, STOP_EPOCH, AppendOrigin.CLIENT);
+            gate.decide(real.log, RECORDS, STOP_EPOCH, AppendOrigin.CLIENT);
             assertThat(real.log.producerIdCount()).isEqualTo(1);
-            gate.decide(real.log, STOP_EPOCH + 1, AppendOrigin.CLIENT);
+            gate.decide(real.log, RECORDS, STOP_EPOCH + 1, AppendOrigin.CLIENT);
             assertThat(real.log.producerIdCount()).isZero();
             real.mirrored(3, 50, 0);
             fence(RealLog.TOPIC_ID, "v1;dr;2;STOPPED;" + STOP_EPOCH + ";");
-            gate.decide(real.log, STOP_EPOCH + 1, AppendOrigin.COORDINATOR);
+            gate.decide(real.log, RECORDS, STOP_EPOCH + 1, AppendOrigin.COORDINATOR);
             assertThat(real.log.producerIdCount()).isZero();
         }
         try (RealLog swapped = new RealLog(dir.resolve("other"), "orders")) {
             swapped.mirrored(3, 50, 0);
-            gate.decide(swapped.log, STOP_EPOCH + 1, AppendOrigin.CLIENT);
+            gate.decide(swapped.log, RECORDS, STOP_EPOCH + 1, AppendOrigin.CLIENT);
             assertThat(swapped.log.producerIdCount()).isZero();
         }
     }

@@ -31,7 +31,7 @@ final class ProduceHookTest {
     private final ProduceHook hook = new ProduceHook(
             fences,
             new Refusals(line, System::nanoTime),
-            line,
+            new Line44(),
             new Retries(fences, new ResetKeeper(line), new Line44()));
 
     /** A request by the topic's id asks no replica manager. */

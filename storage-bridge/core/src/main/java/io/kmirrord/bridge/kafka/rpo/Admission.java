@@ -24,7 +24,9 @@ final class Admission {
     private final int leaderEpoch;
     private final long createdMs;
     private final Deque<Sample> unreached = new ArrayDeque<>();
+    private final ConfirmedOffset confirmed = new ConfirmedOffset();
     private volatile @Nullable Sample base;
+    private volatile long transactionSeenMs = Long.MIN_VALUE;
 
     Admission(int leaderEpoch, long nowMs) {
         this.leaderEpoch = leaderEpoch;
@@ -33,6 +35,20 @@ final class Admission {
 
     int leaderEpoch() {
         return leaderEpoch;
+    }
+
+    ConfirmedOffset confirmed() {
+        return confirmed;
+    }
+
+    void sawTransaction(long nowMs) {
+        transactionSeenMs = nowMs;
+    }
+
+    /** Returns whether no transaction was open in a period before the base, or since. The destination then has all markers. */
+    boolean isFreeOfTransactions(long periodMs) {
+        Sample present = base;
+        return present != null && transactionSeenMs < present.atMs() - periodMs;
     }
 
     boolean admits(long nowMs, long maxMs) {

@@ -29,9 +29,10 @@ public final class RpoGate {
      * A leader's log.
      *
      * @param atMs read before {@code logEnd}
+     * @param inTransaction whether a transaction is open; also read before {@code logEnd}
      * @param commonEnd the highest offset that the destination can share with it, by their leader epochs
      */
-    record LeaderLog(int leaderEpoch, long atMs, long logEnd, long commonEnd) {}
+    record LeaderLog(int leaderEpoch, long atMs, boolean inTransaction, long logEnd, long commonEnd) {}
 
     private final LongSupplier clockMs;
     private volatile Map<Uuid, Limited> topics = Map.of();
@@ -79,7 +80,16 @@ public final class RpoGate {
         });
         highestAttempt =
                 parsed.values().stream().mapToLong(Limit::attempt).max().orElse(0);
+        Map<Uuid, Limited> previous = topics;
         topics = next;
+        // Never a success: the limit also ends with the fence of a failback, which truncates those records.
+        previous.forEach((topicId, topic) -> {
+            if (!next.containsKey(topicId)) {
+                topic.partitions()
+                        .values()
+                        .forEach(admission -> admission.confirmed().abandon());
+            }
+        });
         return changed;
     }
 
@@ -93,6 +103,12 @@ public final class RpoGate {
         return topic != null && topic.limit().isEnforced();
     }
 
+    /** Returns whether a topic has an enforced limit of 0. */
+    public boolean isSynchronous(Uuid topicId) {
+        Limited topic = topics.get(topicId);
+        return topic != null && topic.limit().isEnforced() && topic.limit().maxMs() == 0;
+    }
+
     /** Returns the error message for a client's records; null if they are admitted. */
     public @Nullable String rejection(Uuid topicId, TopicPartition partition, int leaderEpoch) {
         Limited topic = topics.get(topicId);
@@ -103,7 +119,7 @@ public final class RpoGate {
         Admission admission = topic.partitions().get(partition.partition());
         if (admission != null
                 && admission.leaderEpoch() == leaderEpoch
-                && admission.admits(clockMs.getAsLong(), limit.maxMs())) {
+                && admission.admits(clockMs.getAsLong(), Limit.windowMs(limit.maxMs()))) {
             return null;
         }
         return "topic '" + partition.topic() + "' has an RPO limit of " + limit.maxMs() / 1_000 + " s, and mirror '"
@@ -124,9 +140,17 @@ public final class RpoGate {
         if (admission.leaderEpoch() != log.leaderEpoch()) {
             return Standing.of(Status.NOT_LEADER);
         }
-        boolean confirmed = position.offset() >= 0
-                && position.offset() <= log.commonEnd()
-                && admission.confirm(position.offset(), log.atMs(), log.logEnd(), limit.maxMs());
+        if (log.inTransaction()) {
+            admission.sawTransaction(log.atMs());
+        }
+        boolean confirmed = false;
+        if (position.offset() >= 0 && position.offset() <= log.commonEnd()) {
+            long windowMs = Limit.windowMs(limit.maxMs());
+            // A commit does not wait for the destination, so limit 0 cannot be proven while one is possible.
+            confirmed = admission.confirm(position.offset(), log.atMs(), log.logEnd(), windowMs)
+                    && (limit.maxMs() > 0 || admission.isFreeOfTransactions(windowMs));
+            admission.confirmed().raise(position.offset());
+        }
         return new Standing(
                 confirmed ? Status.CONFIRMED : Status.UNCONFIRMED,
                 limit.attempt(),
@@ -135,13 +159,29 @@ public final class RpoGate {
     }
 
     Exposure exposure(Uuid topicId, int partition, int leaderEpoch) {
+        Admission admission = admission(topicId, partition, leaderEpoch);
+        return admission == null ? Exposure.NONE : admission.exposure(nowMs());
+    }
+
+    /** Fails the responses that wait under an earlier leader epoch of a partition. */
+    public void epochChanged(Uuid topicId, int partition, int leaderEpoch) {
         Limited topic = topics.get(topicId);
-        return topic == null
-                ? Exposure.NONE
-                : admission(topic, partition, leaderEpoch).exposure(nowMs());
+        if (topic != null) {
+            admission(topic, partition, leaderEpoch);
+        }
+    }
+
+    @Nullable
+    Admission admission(Uuid topicId, int partition, int leaderEpoch) {
+        Limited topic = topics.get(topicId);
+        return topic == null ? null : admission(topic, partition, leaderEpoch);
     }
 
     private Admission admission(Limited topic, int partition, int leaderEpoch) {
+        Admission before = topic.partitions().get(partition);
+        if (before != null && before.leaderEpoch() < leaderEpoch) {
+            before.confirmed().abandon();
+        }
         return topic.partitions()
                 .compute(
                         partition,

@@ -22,19 +22,19 @@ import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.image.TopicsImage;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.Option;
 
 /** Connects the {@link RpoGate} to the partitions that the broker leads. Thread-safe. */
 public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replicaManager) {
-    /**
-     * Returns the response to an OffsetForLeaderEpoch request that carries {@link Confirmations}; null for an ordinary one.
-     *
-     * @throws IllegalArgumentException if they are malformed
-     */
+    private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.gate");
+
+    /** Returns the response to an OffsetForLeaderEpoch request that carries well-formed {@link Confirmations}; null for any other. */
     public @Nullable AbstractResponse respond(AbstractRequest request, String principal) {
         for (RawTaggedField field : request.data().unknownTaggedFields()) {
-            if (field.tag() == Confirmations.TAG) {
-                Confirmations from = Confirmations.parse(field.data());
+            Confirmations from = field.tag() == Confirmations.TAG ? parse(field.data()) : null;
+            if (from != null) {
                 List<Standing> standings = from.positions().stream()
                         .map(one -> confirm(from, principal, one))
                         .toList();
@@ -46,6 +46,16 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
             }
         }
         return null;
+    }
+
+    /** Any client can send the field, so a malformed one is no failure of the bridge. */
+    private static @Nullable Confirmations parse(byte[] bytes) {
+        try {
+            return Confirmations.parse(bytes);
+        } catch (IllegalArgumentException e) {
+            LOG.debug("ignored the RPO confirmations of a request", e);
+            return null;
+        }
     }
 
     private Standing confirm(Confirmations from, String principal, Position position) {
@@ -63,6 +73,7 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
             return null;
         }
         long atMs = gate.nowMs();
+        boolean inTransaction = led.get().firstUnstableOffset().isPresent();
         long logEnd = led.get().logEndOffset();
         long commonEnd = lastEpoch < 0
                 ? logEnd
@@ -72,7 +83,7 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
                         .map(end -> end.offset())
                         .orElse(-1L);
         return partition.getLeaderEpoch() == leaderEpoch
-                ? new RpoGate.LeaderLog(leaderEpoch, atMs, logEnd, commonEnd)
+                ? new RpoGate.LeaderLog(leaderEpoch, atMs, inTransaction, logEnd, commonEnd)
                 : null;
     }
 

@@ -54,7 +54,7 @@ final class RpoGateTest {
                         from,
                         principal,
                         new Position(ID, 0, offset, 0),
-                        new RpoGate.LeaderLog(epoch, gate.nowMs(), logEnd, logEnd))
+                        new RpoGate.LeaderLog(epoch, gate.nowMs(), false, logEnd, logEnd))
                 .status();
     }
 

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.replication;
+
+import io.kmirrord.bridge.wire.TopicIdPartition;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+
+/** The topics with an RPO limit. The source's producers depend on their replication, so it takes precedence. Thread-safe. */
+public final class LimitedTopics {
+    private volatile Map<UUID, Long> limitsMs = Map.of();
+    private volatile BiConsumer<TopicIdPartition, LogEnd> listener = (partition, log) -> {};
+
+    /**
+     * Replaces the limits.
+     *
+     * @param onCommit called on a shard's queue when the high watermark rises at limit 0; must not block
+     */
+    public void set(Map<UUID, Long> limitsMsByTopic, BiConsumer<TopicIdPartition, LogEnd> onCommit) {
+        listener = onCommit;
+        limitsMs = Map.copyOf(limitsMsByTopic);
+    }
+
+    public boolean contains(UUID topicId) {
+        return limitsMs.containsKey(topicId);
+    }
+
+    boolean isSynchronous(UUID topicId) {
+        return limitsMs.getOrDefault(topicId, -1L) == 0;
+    }
+
+    void committed(TopicIdPartition partition, LogEnd log) {
+        listener.accept(partition, log);
+    }
+}
