@@ -23,6 +23,7 @@ final class Benchmarks {
         all.add(new BusyPartitions());
         all.add(new FailbackTime());
         all.add(new FailbackBytes());
+        all.add(new RpoCost());
         return all;
     }
 }

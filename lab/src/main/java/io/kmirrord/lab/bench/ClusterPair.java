@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 
-/** Starts two clusters of one broker that can mirror each other, and runs {@code mirrorctl} against them in this JVM. */
+/** Starts two clusters that can mirror each other, and runs {@code mirrorctl} against them in this JVM. */
 record ClusterPair(Run run, Path dir) {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -31,7 +31,7 @@ record ClusterPair(Run run, Path dir) {
         }
     }
 
-    /** Starts a broker, but not yet its daemon. */
+    /** Starts a cluster, by default of one broker, but not yet its daemons. */
     Side start(String name, UnaryOperator<KafkaClusterBuilder> settings) {
         BridgedCluster started = BridgedCluster.start(
                 settings.apply(Testbed.plainBuilder(name, dir, run.cleanup())),

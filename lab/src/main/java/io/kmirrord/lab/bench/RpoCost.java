@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.lab.bench;
+
+import io.kmirrord.lab.bench.ClusterPair.Side;
+import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.fault.FaultLink;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Measures what RPO limits cost the producers of a source, whose destination is distant and has three replicas. Stateless. */
+final class RpoCost implements Benchmark {
+    private static final int ROUND_TRIP_MS = 20;
+    private static final String FLOOD = "batches of 1 KB";
+    private static final String UNLIMITED = "no limit, records/s";
+    private static final String LIMITED = "60 s, records/s";
+    private static final String PLAIN = "no limit";
+    private static final String REPLICATION = "the destination's replication";
+    private static final String BUDGET = "budget";
+    private static final String ZERO = "limit 0";
+
+    /** Only under the first load does a request never wait for the previous one of its connection. */
+    private static final List<Load> LOADS = List.of(
+            new Load("13 records/s", 13, 5),
+            new Load("1000 records/s", 1_000, 5),
+            new Load("1000 records/s, 1 request in flight", 1_000, 1));
+
+    private record Load(String row, int recordsPerSecond, int inFlight) {}
+
+    private record Setup(Run run, ClusterPair pair, Side west, Side east, Topics source, Topics destination) {
+        PacedProducer producer(Side side, Topic topic, Map<String, Object> settings) {
+            PacedProducer producer = new PacedProducer(side.cluster().client(), settings, topic, 100);
+            run.cleanup().process(producer);
+            return producer;
+        }
+    }
+
+    @Override
+    public String name() {
+        return "rpo";
+    }
+
+    @Override
+    public Duration budget() {
+        return Duration.ofMinutes(10);
+    }
+
+    @Override
+    public String report(Samples samples) {
+        return samples.rows(FLOOD::equals)
+                        .table("throughput")
+                        .value(UNLIMITED, 0)
+                        .value(LIMITED, 0)
+                        .ratio("60 s ÷ no limit", LIMITED, UNLIMITED)
+                        .target(row -> "≥ 0.95")
+                + "\n"
+                + samples.rows(row -> !row.equals(FLOOD))
+                        .table("p50 of an acknowledgement, ms")
+                        .value(PLAIN, 1)
+                        .value(REPLICATION, 1)
+                        .value(ZERO, 1)
+                        .ratio("limit 0 ÷ budget", ZERO, BUDGET)
+                        .target(row -> "≤ 1");
+    }
+
+    @Override
+    public void measure(Run run) {
+        ClusterPair pair = new ClusterPair(run, run.folder());
+        Side west = pair.start("west", brokers -> brokers);
+        Side east = pair.start("east", brokers -> brokers.brokers(3));
+        KafkaNode broker = west.cluster().node(1);
+        FaultLink relay = FaultLink.open(new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), broker.plan().port()));
+        run.cleanup().process(relay);
+        relay.change(conditions -> conditions.withDelay(Duration.ofMillis(ROUND_TRIP_MS / 2)));
+        try {
+            pair.connect(west, east, east.cluster().bootstrapServers());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        east.daemons()
+                .profiles()
+                .write(
+                        "west",
+                        Map.of(
+                                "bootstrap.servers",
+                                broker.address(),
+                                "address.map",
+                                broker.address() + "=127.0.0.1:"
+                                        + relay.address().getPort()));
+        ClusterPair.startDaemon(west);
+        ClusterPair.startDaemon(east);
+        try (Topics source = new Topics(west.cluster());
+                Topics destination = new Topics(east.cluster())) {
+            Topic plain = source.create("plain", 1, 1);
+            Topic limited = source.create("limited", 1, 1);
+            pair.change(east, "create west --source west --set replication.factor=3");
+            pair.change(east, "start west --topics plain,limited");
+            Setup setup = new Setup(run, pair, west, east, source, destination);
+            throughput(setup, limited);
+            pair.change(east, "rpo release west --yes");
+            pair.change(east, "rpo set west --max 0 --yes --topics limited");
+            Topic local = destination.create("local", 1, List.of(1, 2, 3));
+            LOADS.forEach(load -> latency(setup, load, plain, limited, local));
+        }
+    }
+
+    /** Small batches, because the check is per batch. */
+    private static void throughput(Setup setup, Topic topic) {
+        Run run = setup.run();
+        PacedProducer producer = setup.producer(
+                setup.west(), topic, Map.of("batch.size", 1_000, "linger.ms", 0, "buffer.memory", 200_000));
+        for (int round = 0; round <= run.rounds(16) && run.hasTime(); round++) {
+            for (String quantity : Run.inTurn(List.of(LIMITED, UNLIMITED), round)) {
+                setup.pair()
+                        .change(
+                                setup.east(),
+                                (quantity.equals(LIMITED) ? "rpo set west --max 60s" : "rpo release west")
+                                        + " --yes --topics " + topic.name());
+                long start = System.nanoTime();
+                producer.write(PacedProducer.UNLIMITED, run.scaled(Duration.ofSeconds(2)));
+                double seconds = (System.nanoTime() - start) / 1e9;
+                run.record(
+                        FLOOD,
+                        quantity,
+                        round,
+                        round > 0,
+                        producer.acknowledged().take().length / seconds);
+                long records = setup.source().records(topic.name(), 1);
+                Topics.await(
+                        "the mirror has caught up", () -> setup.destination().records(topic.name(), 1) == records);
+            }
+        }
+    }
+
+    private static void latency(Setup setup, Load load, Topic plain, Topic limited, Topic local) {
+        Run run = setup.run();
+        int rate = load.recordsPerSecond();
+        Map<String, Object> settings = Map.of("max.in.flight.requests.per.connection", load.inFlight());
+        PacedProducer unlimited = setup.producer(setup.west(), plain, settings);
+        PacedProducer zero = setup.producer(setup.west(), limited, settings);
+        PacedProducer replicated = setup.producer(setup.east(), local, Map.of());
+        PacedProducer leaderOnly = setup.producer(setup.east(), local, Map.of("acks", "1"));
+        for (int round = 0; round <= run.rounds(3) && run.hasTime(); round++) {
+            double plainMs = medianMs(run, unlimited, rate);
+            double replicationMs = medianMs(run, replicated, rate) - medianMs(run, leaderOnly, rate);
+            double budgetMs = plainMs + 1.5 * ROUND_TRIP_MS + replicationMs;
+            double zeroMs = medianMs(run, zero, rate);
+            run.record(
+                    load.row(),
+                    Map.of(PLAIN, plainMs, REPLICATION, replicationMs, BUDGET, budgetMs, ZERO, zeroMs),
+                    round,
+                    round > 0);
+        }
+    }
+
+    private static double medianMs(Run run, PacedProducer producer, int rate) {
+        producer.write(rate, run.scaled(Duration.ofSeconds(3)));
+        return Latency.of(producer.acknowledged().take()).half();
+    }
+}
