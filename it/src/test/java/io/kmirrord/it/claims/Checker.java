@@ -33,6 +33,8 @@ record Checker(Flow flow) {
             "NOT_IN_DESIRED_STATE",
             "LAGGING",
             "YIELDING",
+            "RPO_AT_RISK",
+            "RPO_EXCEEDED",
             "NO_RECOVERY_POINT",
             "OLD_RECOVERY_POINT",
             "DISCOVERY_STALE",

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.it.fixture.Site;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** One set of topics and groups, and the mirror that replicates them in the current direction. Not thread-safe. */
@@ -14,6 +15,7 @@ final class Flow implements AutoCloseable {
     private final History history;
     private final Ledger ledger = new Ledger();
     private final Applications applications;
+    private final Optional<LimitedTopic> limited;
     private Observer source;
     private Observer destination;
     private Operator operator;
@@ -29,6 +31,8 @@ final class Flow implements AutoCloseable {
         this.operator = new Operator(testbed.namedClusters(), destination.name(), name, history);
         Map<String, String> topicConfigs = has(Option.OWN_RETENTION) ? Map.of("retention.ms", "-1") : Map.of();
         this.applications = new Applications(source, name + "-", topicConfigs, ledger);
+        this.limited =
+                has(Option.RPO_TIME) || has(Option.RPO_ZERO) ? Optional.of(new LimitedTopic(this)) : Optional.empty();
     }
 
     private Observer observer(String cluster, Site site, String topicPrefix) {
@@ -54,6 +58,10 @@ final class Flow implements AutoCloseable {
 
     Applications applications() {
         return applications;
+    }
+
+    Optional<LimitedTopic> limited() {
+        return limited;
     }
 
     Writers writers() {

@@ -46,21 +46,19 @@ record Moves(Flow flow, Faults faults) {
 
     void failover() {
         faults.cutOffSource();
+        flow.limited().ifPresent(LimitedTopic::writeUntilClosed);
         flow.writers().burst(flow.applications().first(), 25);
         flow.checker().plannedLoss();
         faults.restartProcesses();
         // A consistent failover may be rejected, and the plain one remains available then.
         int exitCode = REJECTED;
         if (flow.has(Option.CONSISTENT)) {
-            exitCode = flow.operator()
-                    .run("failover", "--consistent", "--yes", "--timeout", "3m")
-                    .exitCode();
+            exitCode = runFailover("failover --consistent");
         }
         if (exitCode == 0) {
             flow.checker().transactionsAreWhole();
         } else if (exitCode == REJECTED) {
-            exitCode =
-                    flow.operator().run("failover", "--yes", "--timeout", "3m").exitCode();
+            exitCode = runFailover("failover");
         }
         if (exitCode != 0) {
             flow.violation("failover exits with " + exitCode + " although the destination is complete");
@@ -68,6 +66,15 @@ record Moves(Flow flow, Faults faults) {
         flow.writers().finish();
         flow.ledger().failedOver(flow.destination().records(IsolationLevel.READ_COMMITTED));
         flow.stopped();
+    }
+
+    private int runFailover(String command) {
+        Console result = flow.operator().run(command, "--yes", "--timeout", "3m", "-o", "json");
+        if (result.exitCode() == 0) {
+            flow.limited()
+                    .ifPresent(topic -> topic.checkBound(Operator.json(result), command.endsWith("--consistent")));
+        }
+        return result.exitCode();
     }
 
     /** Makes the source a mirror of the destination, after a promotion or failover. */

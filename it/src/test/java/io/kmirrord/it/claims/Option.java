@@ -30,7 +30,10 @@ enum Option {
                     "configs.sync.interval.ms",
                     "1000",
                     "source.shrink.delay.ms",
-                    "0"));
+                    "0")),
+    /** The mirror has a {@link LimitedTopic} with a limit of 5 s. */
+    RPO_TIME(4, Map.of()),
+    RPO_ZERO(4, Map.of());
 
     static final String TOPIC_PREFIX = "west.";
 

@@ -35,11 +35,16 @@ final class Round implements AutoCloseable {
         for (Set<Option> options : scenario.mirrors()) {
             Flow flow = new Flow(prefix() + (char) ('a' + flows.size()), options, testbed, history);
             flows.add(flow);
+            flow.limited().ifPresent(LimitedTopic::create);
             new FirstStart(flow, testbed).run();
+            flow.limited().ifPresent(LimitedTopic::requireOpen);
         }
         for (Step step : scenario.script()) {
             history.add(step.toString());
             perform(step, step.mirrorAmong(flows));
+            flows.stream()
+                    .filter(Flow::isMirrored)
+                    .forEach(flow -> flow.limited().ifPresent(LimitedTopic::write));
         }
         flows.forEach(Conservation::check);
         remove();
@@ -135,6 +140,7 @@ final class Round implements AutoCloseable {
         List<Flow> mirrored = flows.stream().filter(Flow::isMirrored).toList();
         for (Flow flow : mirrored) {
             flow.checker().awaitRecovery();
+            flow.limited().ifPresent(LimitedTopic::requireOpen);
             if (flow.checker().oneSideIsWritable()) {
                 flow.applications().commitOffset(0, flow.applications().newTopic(1));
             }

@@ -36,9 +36,11 @@ record Scenario(long seed, Layout layout, Defaults west, Defaults east, List<Set
         Defaults east = new Defaults(
                 any(random, List.of(FOREVER, WEEK_MS, DAY_MS)),
                 any(random, List.of("CreateTime", "CreateTime", "LogAppendTime")));
+        // A generator of its own keeps the other choices of the pinned seeds.
+        SplittableRandom limits = new SplittableRandom(~seed);
         List<Set<Option>> mirrors = new ArrayList<>();
         for (int left = any(random, List.of(1, 1, 2, 2, 3)); left > 0; left--) {
-            mirrors.add(options(random, layout));
+            mirrors.add(options(random, limits, layout));
         }
         if (layout == Layout.ONE_TO_TIERED && mirrors.stream().noneMatch(options -> options.contains(Option.TIERED))) {
             layout = Layout.ONE_TO_ONE;
@@ -46,12 +48,16 @@ record Scenario(long seed, Layout layout, Defaults west, Defaults east, List<Set
         return new Scenario(seed, layout, west, east, List.copyOf(mirrors), Step.script(random));
     }
 
-    private static Set<Option> options(SplittableRandom random, Layout layout) {
+    private static Set<Option> options(SplittableRandom random, SplittableRandom limits, Layout layout) {
         Set<Option> options = EnumSet.noneOf(Option.class);
         for (Option option : Option.values()) {
-            if (random.nextInt(option.rarity) == 0) {
+            boolean isLimit = option == Option.RPO_TIME || option == Option.RPO_ZERO;
+            if ((isLimit ? limits : random).nextInt(option.rarity) == 0) {
                 options.add(option);
             }
+        }
+        if (options.contains(Option.RPO_ZERO)) {
+            options.remove(Option.RPO_TIME);
         }
         if (layout != Layout.ONE_TO_TIERED) {
             options.remove(Option.TIERED);

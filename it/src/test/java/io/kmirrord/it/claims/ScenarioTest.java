@@ -82,6 +82,13 @@ final class ScenarioTest {
         for (Action action : Action.values()) {
             cases.put(action.name(), scenario -> has(scenario, action));
         }
+        for (Option limit : List.of(Option.RPO_TIME, Option.RPO_ZERO)) {
+            for (Action move : List.of(FAILOVER, SWITCHOVER)) {
+                cases.put(
+                        move + " with " + limit,
+                        scenario -> has(scenario, move) && anyMirror(scenario, options -> options.contains(limit)));
+            }
+        }
         IntStream.rangeClosed(1, 3)
                 .forEach(count -> cases.put(
                         count + " mirrors", scenario -> scenario.mirrors().size() == count));

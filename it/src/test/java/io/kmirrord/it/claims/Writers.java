@@ -142,6 +142,10 @@ final class Writers implements AutoCloseable {
 
     /** Tries once to write a record to an existing partition of either cluster; returns whether it was acknowledged. */
     boolean isAccepted(Observer target, TopicPartition partition) {
+        return tryOnce(target, partition).isPresent();
+    }
+
+    Optional<Written> tryOnce(Observer target, TopicPartition partition) {
         String key = prefix + SEQUENCE.incrementAndGet();
         try (Producer<String, String> once =
                 Clients.producer(target.bootstrapServers(), "enable.idempotence", false, "retries", 0)) {
@@ -153,7 +157,7 @@ final class Writers implements AutoCloseable {
             Optional<Written> written =
                     offset.join().map(at -> new Written(new Position(partition, at), key, key + PADDING));
             ledger.acknowledged(written.stream().toList());
-            return written.isPresent();
+            return written;
         }
     }
 

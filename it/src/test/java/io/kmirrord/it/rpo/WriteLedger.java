@@ -4,6 +4,7 @@ package io.kmirrord.it.rpo;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -20,7 +21,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Writes to every partition with a default producer, and judges a cluster by the acknowledgements alone. Thread-safe. */
 final class WriteLedger implements AutoCloseable {
-    private record Write(int partition, long offset, String value, long sentNs, long acknowledgedNs) {}
+    record Write(int partition, long offset, String value, long sentNs, long acknowledgedNs) {}
 
     private final String topic;
     private final Producer<String, String> producer;
@@ -31,9 +32,15 @@ final class WriteLedger implements AutoCloseable {
     private volatile int partitions;
 
     WriteLedger(KafkaCluster cluster, String topic, int partitions) {
+        this(cluster, topic, partitions, "all");
+    }
+
+    WriteLedger(KafkaCluster cluster, String topic, int partitions, String acks) {
+        Map<String, Object> settings = new HashMap<>(cluster.client());
+        settings.put("acks", acks);
         this.topic = topic;
         this.partitions = partitions;
-        this.producer = new KafkaProducer<>(cluster.client(), new StringSerializer(), new StringSerializer());
+        this.producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
         var unused = timer.scheduleWithFixedDelay(this::tick, 0, 100, TimeUnit.MILLISECONDS);
     }
 
@@ -82,6 +89,18 @@ final class WriteLedger implements AutoCloseable {
         return List.copyOf(failures);
     }
 
+    int acknowledged() {
+        return writes.size();
+    }
+
+    /** Returns the acknowledged records that a cluster lacks. */
+    List<Write> lost(KafkaCluster cluster) {
+        Map<String, String> present = Committed.read(cluster, topic);
+        return writes.stream()
+                .filter(one -> !one.value().equals(present.get(one.partition() + "@" + one.offset())))
+                .toList();
+    }
+
     Duration slowestSend() {
         return Duration.ofNanos(writes.stream()
                 .mapToLong(one -> one.acknowledgedNs() - one.sentNs())
@@ -94,15 +113,15 @@ final class WriteLedger implements AutoCloseable {
      * acknowledgement of such a record to the last send of one.
      */
     Duration widestLoss(KafkaCluster cluster) {
-        Map<String, String> present = Committed.read(cluster, topic);
-        return Duration.ofNanos(writes.stream()
-                .filter(one -> !one.value().equals(present.get(one.partition() + "@" + one.offset())))
-                .collect(Collectors.groupingBy(Write::partition))
-                .values()
-                .stream()
-                .mapToLong(lost -> lost.stream().mapToLong(Write::sentNs).max().orElseThrow()
-                        - lost.stream().mapToLong(Write::acknowledgedNs).min().orElseThrow())
-                .reduce(0, Math::max));
+        return Duration.ofNanos(
+                lost(cluster).stream().collect(Collectors.groupingBy(Write::partition)).values().stream()
+                        .mapToLong(lost ->
+                                lost.stream().mapToLong(Write::sentNs).max().orElseThrow()
+                                        - lost.stream()
+                                                .mapToLong(Write::acknowledgedNs)
+                                                .min()
+                                                .orElseThrow())
+                        .reduce(0, Math::max));
     }
 
     @Override

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.rpo;
+
+import static io.kmirrord.it.rpo.LinkedSites.ACCEPTED;
+import static io.kmirrord.it.rpo.LinkedSites.CLOSED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.it.fixture.Clients;
+import io.kmirrord.it.fixture.Committed;
+import io.kmirrord.it.fixture.Records;
+import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.junit.Clusters;
+import java.util.List;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Limit 0 with transactions, an outage and a switchover, enforced by the oldest and the newest Kafka. The tests build on each other. */
+@Tag("rpo")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class RpoZeroIT {
+    private static final String ZERO = " --topics payments --yes --max 0";
+
+    @RegisterExtension
+    static final Clusters CLUSTERS = new Clusters();
+
+    private static LinkedSites pair;
+
+    @BeforeAll
+    static void start() {
+        pair = LinkedSites.start(
+                CLUSTERS,
+                KafkaCluster.builder().version("4.1.2"),
+                KafkaCluster.builder().version("4.4.0"));
+        List.of("payments", "clicks").forEach(topic -> Records.create(pair.west(), topic, 2, 1));
+        pair.mirror("west", "payments,clicks", "");
+    }
+
+    @Test
+    @Order(1)
+    void aTopicWithTransactionsGetsNoLimitAndTheLimitRejectsThem() throws Exception {
+        try (Producer<String, String> producer =
+                Clients.transactional(pair.west().bootstrapServers(), "app", 120_000)) {
+            producer.beginTransaction();
+            Clients.send(producer, "payments", 0, "first");
+            assertThat(pair.sites()
+                            .run(CliError.RPO_FAILED.exitCode(), "--cluster east rpo set west --timeout 8s" + ZERO))
+                    .contains(CliError.RPO_FAILED.number(), "payments-0");
+            Clients.send(producer, "payments", 0, "second");
+            producer.commitTransaction();
+            pair.on("east", "rpo set west" + ZERO);
+            assertThat(Committed.read(pair.sites().cluster("east"), "payments")).containsValues("first", "second");
+            producer.beginTransaction();
+            assertThatThrownBy(() -> Clients.send(producer, "payments", 0, "third"))
+                    .isInstanceOf(PolicyViolationException.class);
+        }
+        assertThat(pair.write("west", "payments")).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    @Order(2)
+    @Tag("push")
+    void anOutageAcknowledgesNothingAndRetriesWriteNoDuplicates() throws Exception {
+        pair.on("east", "rpo set west" + ZERO);
+        int before = Committed.read(pair.west(), "payments").size();
+        try (WriteLedger ledger = new WriteLedger(pair.west(), "payments", 2);
+                Producer<String, String> other =
+                        Clients.transactional(pair.west().bootstrapServers(), "other", 120_000)) {
+            ledger.awaitProgress();
+            pair.cut();
+            try {
+                ledger.offer(7);
+                assertThat(pair.write("west", "payments")).isEqualTo(CLOSED);
+                assertThat(ledger.lost(pair.sites().cluster("east"))).isEmpty();
+                other.beginTransaction();
+                Clients.send(other, "clicks", 0, "during the outage");
+                other.commitTransaction();
+            } finally {
+                pair.heal();
+            }
+            assertThat(ledger.finish()).isEmpty();
+            assertThat(Committed.read(pair.sites().cluster("east"), "payments"))
+                    .hasSize(before + ledger.acknowledged());
+        }
+    }
+
+    @Test
+    @Order(3)
+    void changesAndAReleaseUnderLoadFailNoSend() {
+        try (WriteLedger ledger = new WriteLedger(pair.west(), "payments", 2)) {
+            pair.on("east", "rpo set west --topics payments --yes --max 60s");
+            assertThat(pair.sites().run(CliError.RPO_FAILED.exitCode(), "--cluster east rpo set west" + ZERO))
+                    .contains(CliError.RPO_FAILED.number());
+            for (String line : List.of("release west --yes", "set west" + ZERO, "release west --yes")) {
+                pair.on("east", "rpo " + line);
+                ledger.awaitProgress();
+            }
+            assertThat(ledger.finish()).isEmpty();
+        }
+    }
+
+    @Test
+    @Order(4)
+    void aSwitchoverAndAFailoverUnderLoadLoseNothing() {
+        pair.on("east", "rpo set west" + ZERO);
+        try (WriteLedger ledger = new WriteLedger(pair.west(), "payments", 2)) {
+            ledger.awaitProgress();
+            pair.on("east", "switchover west --yes");
+            assertThat(ledger.lost(pair.sites().cluster("east"))).isEmpty();
+        }
+        pair.on("west", "rpo set east" + ZERO);
+        try (WriteLedger ledger = new WriteLedger(pair.sites().cluster("east"), "payments", 2)) {
+            ledger.awaitProgress();
+            assertThat(pair.on("west", "failover east --yes")
+                            .at("/details/RPO limit 0 s")
+                            .asText())
+                    .isEqualTo("payments");
+            assertThat(pair.write("west", "payments")).isEqualTo(ACCEPTED);
+            ledger.offer(6);
+            String loss = pair.on("west", "plan failback east")
+                    .at("/details/records to truncate")
+                    .asText("0");
+            assertThat(Long.parseLong(loss)).isPositive();
+            // The failback ends the limit while the producer still retries the batches that it truncates.
+            pair.on("west", "failback east --yes --active west --confirm-loss " + loss);
+            assertThat(ledger.finish()).isNotEmpty();
+            assertThat(ledger.lost(pair.west())).isEmpty();
+        }
+    }
+}
