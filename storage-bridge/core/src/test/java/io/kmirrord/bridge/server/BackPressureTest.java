@@ -180,12 +180,13 @@ class BackPressureTest {
 
     @Test
     void aPeerThatDoesNotReadItsAnswersIsHeldBackThenClosed() throws Exception {
-        Map<String, String> settings = Map.of("max.frame.bytes", "1048576", "frame.timeout.ms", "500");
+        // One response must exceed the socket's buffer, of up to 2 MiB, or the kernel may take all of them.
+        Map<String, String> settings = Map.of("max.frame.bytes", "4194304", "frame.timeout.ms", "500");
         try (ServerFixture fixture = new ServerFixture(settings)) {
-            fixture.operations.script(request -> new Response.Records(1, 1, ByteBuffer.allocate(1_000_000)));
+            fixture.operations.script(request -> new Response.Records(1, 1, ByteBuffer.allocate(4_000_000)));
             RawPeer peer = fixture.raw().hello();
             for (int i = 0; i < 200; i++) {
-                peer.send(i + 2, new Request.Read(ServerFixture.partition(i), 0, 1_000_000));
+                peer.send(i + 2, new Request.Read(ServerFixture.partition(i), 0, 4_000_000));
             }
             await("the close", () -> fixture.server().counters().connections.get() == 0);
             // Those read before the output was full, and one per thread that was under way.
