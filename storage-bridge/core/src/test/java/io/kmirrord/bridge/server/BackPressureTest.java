@@ -110,7 +110,7 @@ class BackPressureTest {
 
     @Test
     void manyPeersThatDoNotReadTheirAnswersHoldNoMoreThanTheBudgetTogether() throws Exception {
-        Map<String, String> settings = Map.of("max.frame.bytes", "1048576", "buffer.memory.bytes", "2097152");
+        Map<String, String> settings = Map.of("max.frame.bytes", "4194304", "buffer.memory.bytes", "8388608");
         try (ServerFixture fixture = new ServerFixture(settings)) {
             List<RawPeer> peers = new ArrayList<>();
             for (int peer = 0; peer < 30; peer++) {
@@ -120,11 +120,11 @@ class BackPressureTest {
             CountDownLatch go = new CountDownLatch(1);
             fixture.operations.script(request -> {
                 assertThat(go.await(30, TimeUnit.SECONDS)).isTrue();
-                return new Response.Records(1, 1, ByteBuffer.allocate(1_000_000));
+                return new Response.Records(1, 1, ByteBuffer.allocate(4_000_000));
             });
             for (RawPeer unwilling : peers) {
                 for (int i = 0; i < 5; i++) {
-                    unwilling.send(i + 2, new Request.Read(ServerFixture.partition(i), 0, 1_000_000));
+                    unwilling.send(i + 2, new Request.Read(ServerFixture.partition(i), 0, 4_000_000));
                 }
             }
             await(
@@ -136,7 +136,7 @@ class BackPressureTest {
                     () -> fixture.server().counters().requestsInFlight.get() == 0);
             // One more for each thread that had looked before; less what the kernel took of each answer since.
             assertThat(fixture.server().counters().unreadBytes.get())
-                    .isBetween(1_000_000L, 2_097_152L + 5 * 1_100_000L);
+                    .isBetween(4_000_000L, 8_388_608L + 5 * 4_100_000L);
         }
     }
 
