@@ -8,6 +8,7 @@ import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Fences;
+import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.Shared;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -180,6 +182,29 @@ final class FencedTopicIT {
             requireWaitsToTheEnd(producer, "stuck", 0);
         }
         assertThat(Offsets.ends(cluster.admin(), "stuck")).containsExactly(Map.entry(0, 0L));
+    }
+
+    @Test
+    @DisplayName("Overtaken retries: a partition that opens between two batches takes the rejected one first")
+    void aRejectedBatchIsNotOvertaken() throws Exception {
+        UUID id = Fences.create(cluster, "ordered", 1, 3);
+        Fences.put(cluster, id, Fences.in(Phase.STOPPING));
+        int leader = new Leaders(cluster.admin())
+                .replicas(new TopicPartition("ordered", 0))
+                .get(0);
+        RawProducer.Answer retry = new RawProducer.Answer(Errors.NOT_ENOUGH_REPLICAS, -1);
+        try (RawProducer producer = new RawProducer(cluster.kafka().node(leader).address())) {
+            assertThat(producer.send("ordered", 0, 77, (short) 0, 0)).isEqualTo(retry);
+            Fences.put(cluster, id, Fences.of(1, Phase.STOPPED, BLOCK, Map.of()), leader);
+            assertThat(producer.send("ordered", 0, 77, (short) 0, 3)).isEqualTo(retry);
+            for (int sequence : new int[] {0, 3}) {
+                RawProducer.Answer stored = new RawProducer.Answer(Errors.NONE, sequence);
+                BridgeCluster.until(
+                        "the batch with sequence " + sequence,
+                        () -> producer.send("ordered", 0, 77, (short) 0, sequence)
+                                .equals(stored));
+            }
+        }
     }
 
     @Test

@@ -21,17 +21,28 @@ record BatchId(long producerId, short producerEpoch, int firstSequence) {
     static final int FIRST_SEQUENCE = 53;
     static final int HEADER_BYTES = 61;
 
-    private static final int TRANSACTIONAL_OR_CONTROL = 0x30;
+    private static final int TRANSACTIONAL = 0x10;
+    private static final int CONTROL = 0x20;
 
     /** Returns the id of the batch at index 0; null unless it is an idempotent producer's, outside a transaction. */
     static @Nullable BatchId of(ByteBuffer batch) {
+        BatchId id = ofAnyProducer(batch);
+        return id == null || isTransactional(batch) ? null : id;
+    }
+
+    /** As {@link #of}, but also inside a transaction. */
+    static @Nullable BatchId ofAnyProducer(ByteBuffer batch) {
         if (batch.limit() < HEADER_BYTES
                 || batch.get(MAGIC) != 2
-                || (batch.getShort(ATTRIBUTES) & TRANSACTIONAL_OR_CONTROL) != 0
+                || (batch.getShort(ATTRIBUTES) & CONTROL) != 0
                 || batch.getLong(PRODUCER_ID) < 0) {
             return null;
         }
         return new BatchId(batch.getLong(PRODUCER_ID), batch.getShort(PRODUCER_EPOCH), batch.getInt(FIRST_SEQUENCE));
+    }
+
+    static boolean isTransactional(ByteBuffer batch) {
+        return (batch.getShort(ATTRIBUTES) & TRANSACTIONAL) != 0;
     }
 
     /** Passes each batch that an entry remembers, with its first offset. The caller holds the log's lock. */

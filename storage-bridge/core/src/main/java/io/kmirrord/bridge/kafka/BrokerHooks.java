@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import kafka.cluster.Partition;
 import kafka.coordinator.transaction.TransactionCoordinator;
 import kafka.server.KafkaApis;
@@ -48,6 +49,7 @@ public final class BrokerHooks implements HookTarget {
     private final ImageFollower follower;
     private final ResetKeeper resets;
     private final StaleLogs staleLogs;
+    private final RejectedBatches rejected;
     private final Gate gate;
     private final ProduceHook produce;
     private final MovedClients moved;
@@ -63,10 +65,12 @@ public final class BrokerHooks implements HookTarget {
         this.follower = new ImageFollower(node);
         this.staleLogs = new StaleLogs(node);
         this.resets = new ResetKeeper(node.line().log());
-        Refusals refusals = new Refusals(node.line().log(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        this.gate = new Gate(node.fences(), resets, refusals);
+        LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        Refusals refusals = new Refusals(node.line().log(), clockMs);
+        this.rejected = new RejectedBatches(node.line(), clockMs);
+        this.gate = new Gate(node.fences(), resets, refusals, rejected);
         this.produce =
-                new ProduceHook(node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()));
+                new ProduceHook(node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()), rejected);
         this.moved = new MovedClients(node.fences(), node.line().clients(), node::movable);
     }
 
@@ -140,6 +144,7 @@ public final class BrokerHooks implements HookTarget {
     public void afterImage(Object delta, Object image) {
         follower.afterApplied((MetadataDelta) delta, (MetadataImage) image);
         resets.forgotten().expire();
+        rejected.expire();
     }
 
     @Override

@@ -32,11 +32,13 @@ final class Gate {
     private final FenceView fences;
     private final ResetKeeper resets;
     private final Refusals refusals;
+    private final RejectedBatches rejected;
 
-    Gate(FenceView fences, ResetKeeper resets, Refusals refusals) {
+    Gate(FenceView fences, ResetKeeper resets, Refusals refusals, RejectedBatches rejected) {
         this.fences = fences;
         this.resets = resets;
         this.refusals = refusals;
+        this.rejected = rejected;
     }
 
     /**
@@ -45,6 +47,24 @@ final class Gate {
      */
     @Nullable
     Object decide(UnifiedLog log, Object records, int leaderEpoch, AppendOrigin origin) {
+        Object verdict = verdict(log, records, leaderEpoch, origin);
+        if (origin != AppendOrigin.CLIENT) {
+            return verdict;
+        }
+        if (verdict instanceof NotEnoughReplicasException) {
+            try {
+                rejected.note(log.topicPartition(), records);
+            } catch (Throwable t) {
+                return undecided(log, t);
+            }
+        }
+        return verdict == null && rejected.wouldOvertake(log, records)
+                ? new NotEnoughReplicasException(
+                        "an earlier batch of this producer was rejected while the partition was closed; retry in order")
+                : verdict;
+    }
+
+    private @Nullable Object verdict(UnifiedLog log, Object records, int leaderEpoch, AppendOrigin origin) {
         RuntimeException held = origin == AppendOrigin.CLIENT && fences.anyHold() ? held(log) : null;
         if (held != null) {
             return held;

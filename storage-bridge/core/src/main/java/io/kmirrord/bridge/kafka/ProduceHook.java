@@ -33,18 +33,19 @@ import scala.runtime.BoxedUnit;
  */
 final class ProduceHook {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
-    private static final int TRANSACTIONAL = 0x10;
 
     private final FenceView fences;
     private final Refusals refusals;
     private final BrokerLine line;
     private final Retries retries;
+    private final RejectedBatches rejected;
 
-    ProduceHook(FenceView fences, Refusals refusals, BrokerLine line, Retries retries) {
+    ProduceHook(FenceView fences, Refusals refusals, BrokerLine line, Retries retries, RejectedBatches rejected) {
         this.fences = fences;
         this.refusals = refusals;
         this.line = line;
         this.retries = retries;
+        this.rejected = rejected;
     }
 
     /** Returns null if the broker is to handle every partition of the request. */
@@ -72,6 +73,11 @@ final class ProduceHook {
                 rest.put(partition, records);
             } else {
                 refused.put(partition, refusal);
+                if (refusal.error == Errors.NOT_ENOUGH_REPLICAS) {
+                    rejected.note(partition.topicPartition(), records);
+                } else if (refusal.error == Errors.NONE) {
+                    rejected.acknowledged(partition.topicPartition(), records);
+                }
             }
         });
         if (refused.isEmpty() && delayed.isEmpty()) {
@@ -142,7 +148,7 @@ final class ProduceHook {
 
     /** Kafka has checked that the records are exactly one batch. */
     private boolean isTransactional(Object records) {
-        return (line.partition().bytes(records).slice().getShort(BatchId.ATTRIBUTES) & TRANSACTIONAL) != 0;
+        return BatchId.isTransactional(line.partition().bytes(records).slice());
     }
 
     /** Kafka logs an error for each rejection by the gate. A former leader is left to Kafka, whose error redirects the client. */

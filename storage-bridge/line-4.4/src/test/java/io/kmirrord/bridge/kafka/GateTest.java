@@ -12,10 +12,13 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.image.ConfigurationImage;
 import org.apache.kafka.image.ConfigurationsImage;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
@@ -29,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The gate on the broker's own log. */
 final class GateTest {
-    private static final Object RECORDS = new Object();
+    private static final Object RECORDS = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1]));
     private static final int STOP_EPOCH = 1 << 20;
 
     @TempDir
@@ -38,7 +41,8 @@ final class GateTest {
     private final FenceView fences = new FenceView();
     private final LogLine line = new Line44().log();
     private final AtomicLong clockMs = new AtomicLong();
-    private final Gate gate = new Gate(fences, new ResetKeeper(line), new Refusals(line, clockMs::get));
+    private final RejectedBatches rejected = new RejectedBatches(new Line44(), clockMs::get);
+    private final Gate gate = new Gate(fences, new ResetKeeper(line), new Refusals(line, clockMs::get), rejected);
 
     private void fence(Uuid topicId, String text) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Fence.RESOURCE_NAME);
@@ -175,7 +179,7 @@ final class GateTest {
                 return clientId.get();
             }
         };
-        return new Gate(fences, new ResetKeeper(serving), new Refusals(serving, clockMs::get));
+        return new Gate(fences, new ResetKeeper(serving), new Refusals(serving, clockMs::get), rejected);
     }
 
     @Test

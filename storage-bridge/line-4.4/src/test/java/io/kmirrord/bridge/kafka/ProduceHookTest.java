@@ -32,7 +32,8 @@ final class ProduceHookTest {
             fences,
             new Refusals(line, System::nanoTime),
             new Line44(),
-            new Retries(fences, new ResetKeeper(line), new Line44()));
+            new Retries(fences, new ResetKeeper(line), new Line44()),
+            new RejectedBatches(new Line44(), () -> 0));
 
     /** A request by the topic's id asks no replica manager. */
     @SuppressWarnings("NullAway")
