@@ -56,6 +56,12 @@ final class RpoSetCommand extends RpoVerb {
                     "The limit: whole seconds from 5s to 24h, or 0. Use 60s or more to tolerate the failure of a daemon. At 0, every acknowledgement waits for the destination, and transactions are rejected.")
     private String max = "";
 
+    @Option(
+            names = "--reject-transactions",
+            description =
+                    "With --max 0, continue although transactional producers have written to the topics. Their next write fails.")
+    private boolean rejectTransactions;
+
     RpoSetCommand() {
         super(VERB);
     }
@@ -65,6 +71,9 @@ final class RpoSetCommand extends RpoVerb {
         long maxMs = max.matches("0+(ms|[smhd])?") ? 0 : Durations.parse(max).toMillis();
         if (!Limit.isAccepted(maxMs) || maxMs % 1_000 != 0) {
             throw CliError.BAD_RPO.with(max);
+        }
+        if (rejectTransactions && maxMs > 0) {
+            throw CliError.CONTRADICTION.with("--reject-transactions", "--max " + max);
         }
         try (ClusterPair pair = new ClusterPair(this, peer)) {
             MirrorSnapshot facts = mirrorOf(pair);
@@ -206,24 +215,37 @@ final class RpoSetCommand extends RpoVerb {
                 parties.destination().waiter().until(() -> unconfirmed(parties, names, limit), Set::isEmpty);
         if (!missing.isEmpty()) {
             throw new FailedException((limit.maxMs() == 0
-                            ? "these partitions have transactions, which a limit of 0 does not cover, or are not replicated within 2.5 s: "
+                            ? "these partitions have open transactions, or are not replicated within 2.5 s: "
                             : "these partitions are not replicated within half of the limit: ")
                     + Texts.some(missing));
         }
     }
 
-    private static Set<String> unconfirmed(Parties parties, Collection<String> names, Limit limit) {
+    private Set<String> unconfirmed(Parties parties, Collection<String> names, Limit limit) {
         List<RecordValue.Outcome> outcomes = parties.destination()
                 .send(
                         Quorum.ALL,
                         (node, expiresMs) ->
                                 new DaemonRequest.RpoCheck(node, limit.attempt(), limit.isEnforced(), expiresMs));
+        requireNoTransactions(outcomes);
         // The source's count: a partition that the destination lacks may have records from before the limit.
         Set<String> missing = partitions(parties.pair(), parties.facts(), names);
         outcomes.forEach(outcome -> outcome.details()
                 .forEach((topic, numbers) ->
                         Stream.of(numbers.split(",", -1)).forEach(number -> missing.remove(topic + "-" + number))));
         return missing;
+    }
+
+    private void requireNoTransactions(List<RecordValue.Outcome> outcomes) {
+        Set<String> found = outcomes.stream()
+                .map(outcome -> outcome.details().get(DaemonRequest.RpoCheck.TRANSACTIONAL))
+                .filter(Objects::nonNull)
+                .flatMap(listed -> Stream.of(listed.split(",", -1)))
+                .collect(Collectors.toSet());
+        if (!found.isEmpty() && !rejectTransactions) {
+            throw new FailedException("transactional producers have written to " + Texts.some(found)
+                    + ", and a limit of 0 would reject them; set a limit of 5s or more, or add --reject-transactions if they are no longer used");
+        }
     }
 
     /** Returns the source's partitions under the destination's names, and requires that both clusters have the same topics. */

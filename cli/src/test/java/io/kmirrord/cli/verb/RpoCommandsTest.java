@@ -52,6 +52,15 @@ final class RpoCommandsTest {
     }
 
     @Test
+    void onlyLimitZeroRejectsTransactions() {
+        VerbFixture.refused(
+                cluster,
+                cluster.run("rpo", "set", "west", "--max", "60s", "--reject-transactions"),
+                CliError.CONTRADICTION,
+                "--reject-transactions");
+    }
+
+    @Test
     void aPauseAndADrillAreRejectedOnlyForLimitedTopics() {
         limit(LIMIT.withProven(false));
         VerbFixture.refused(cluster, cluster.run("pause", "west"), CliError.RPO_LIMITED, "orders");

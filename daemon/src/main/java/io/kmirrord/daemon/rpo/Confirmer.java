@@ -19,6 +19,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -92,7 +94,7 @@ final class Confirmer {
             // Until its leader responds, a partition has used at least the time for which it has been here.
             seen.putIfAbsent(
                     one.name(),
-                    new Seen(new Standing(Status.UNCONFIRMED, -1, one.limit().proven(), new Exposure(0, -1)), nowMs));
+                    new Seen(new Standing(Status.UNCONFIRMED, -1, one.limit().proven(), false, new Exposure(0, -1)), nowMs));
             byLeader.computeIfAbsent(leader(one), key -> new ArrayList<>()).add(one);
         }
         doubtsLeaders |= byLeader.remove(-1) != null;
@@ -243,17 +245,26 @@ final class Confirmer {
     /** Returns the details of a check's outcome. */
     Map<String, String> meeting(DaemonRequest.RpoCheck check, long nowMs) {
         Map<String, String> numbers = new HashMap<>();
+        Set<String> transactional = new TreeSet<>();
         for (Local one : partitions) {
             Seen last = seen.get(one.name());
-            if (last != null
-                    && last.standing().status() == Status.CONFIRMED
-                    && last.standing().attempt() == check.attempt()
-                    && one.limit().attempt() == check.attempt()
+            if (last == null
+                    || last.standing().attempt() != check.attempt()
+                    || one.limit().attempt() != check.attempt()) {
+                continue;
+            }
+            if (last.standing().transactional()) {
+                transactional.add(one.topic());
+            }
+            if (last.standing().status() == Status.CONFIRMED
                     && (last.standing().enforced() || !check.enforced())
                     && !last.exposure(nowMs).nears(one.limit().maxMs())) {
                 numbers.merge(
                         one.topic(), Integer.toString(one.position().partition()), (some, more) -> some + "," + more);
             }
+        }
+        if (!transactional.isEmpty()) {
+            numbers.put(DaemonRequest.RpoCheck.TRANSACTIONAL, String.join(",", transactional));
         }
         return numbers;
     }

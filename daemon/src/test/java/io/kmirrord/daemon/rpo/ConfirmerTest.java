@@ -29,7 +29,7 @@ final class ConfirmerTest {
     private static final RpoLimit LIMIT = new RpoLimit(new UUID(7, 8), 1, 5, 10_000, 0, true);
     private static final Map<String, RpoLimit> RECORDED = Map.of("orders", LIMIT);
     private static final DaemonRequest.RpoCheck CHECK = new DaemonRequest.RpoCheck(1, 5, true, 0);
-    private static final Standing GOOD = new Standing(Status.CONFIRMED, 5, true, new Exposure(0, -1));
+    private static final Standing GOOD = new Standing(Status.CONFIRMED, 5, true, false, new Exposure(0, -1));
 
     private final FakeSource source = new FakeSource();
     private final Confirmer confirmer = new Confirmer("west", "east", 0);
@@ -97,9 +97,16 @@ final class ConfirmerTest {
     @Test
     void anObservedLimitAndAnotherAttemptProveNothing() {
         source.agent(
-                (broker, payload) -> receipt(new Standing(Status.CONFIRMED, 5 + broker, broker == 1, GOOD.exposure())));
+                (broker, payload) -> receipt(new Standing(Status.CONFIRMED, 5 + broker, broker == 1, false, GOOD.exposure())));
         runUntil(1_000);
         assertThat(confirmer.meeting(CHECK, nowMs)).isEmpty();
+    }
+
+    @Test
+    void aTransactionalProducerIsReportedEvenIfItsPartitionIsUnconfirmed() {
+        source.agent((broker, payload) -> receipt(new Standing(Status.UNCONFIRMED, 5, false, broker == 1, GOOD.exposure())));
+        runUntil(1_000);
+        assertThat(confirmer.meeting(CHECK, nowMs)).isEqualTo(Map.of(DaemonRequest.RpoCheck.TRANSACTIONAL, "orders"));
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("rpo")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class RpoZeroIT {
-    private static final String ZERO = " --topics payments --yes --max 0";
+    private static final String ZERO = " --topics payments --yes --max 0 --reject-transactions";
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -56,6 +56,11 @@ final class RpoZeroIT {
                     .contains(CliError.RPO_FAILED.number(), "payments-0");
             Clients.send(producer, "payments", 0, "second");
             producer.commitTransaction();
+            pair.on("east", "rpo release west --yes");
+            assertThat(pair.sites().run(CliError.RPO_FAILED.exitCode(), "--cluster east rpo set west --yes --max 0"))
+                    .as("between two transactions")
+                    .contains("written to payments,", "--reject-transactions");
+            pair.on("east", "rpo release west --yes");
             pair.on("east", "rpo set west" + ZERO);
             assertThat(Committed.read(pair.sites().cluster("east"), "payments")).containsValues("first", "second");
             producer.beginTransaction();

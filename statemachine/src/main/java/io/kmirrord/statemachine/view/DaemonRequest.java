@@ -235,11 +235,15 @@ public sealed interface DaemonRequest extends RecordValue {
 
     /**
      * Report the partitions whose source leader has an attempt's RPO limit, and has used less than half of it. The details of
-     * the outcome have their comma-separated numbers, by topic.
+     * the outcome have their comma-separated numbers, by topic, and under {@link #TRANSACTIONAL} the comma-separated topics
+     * with a transactional producer.
      *
      * @param enforced whether the leader must also enforce the limit
      */
-    record RpoCheck(int nodeId, long attempt, boolean enforced, long expiresMs) implements NodeRequest {}
+    record RpoCheck(int nodeId, long attempt, boolean enforced, long expiresMs) implements NodeRequest {
+        /** Not a valid topic name. */
+        public static final String TRANSACTIONAL = "with transactions";
+    }
 
     /**
      * Request to discover new topics and partitions, and to sync groups, configs and ACLs, at once. The

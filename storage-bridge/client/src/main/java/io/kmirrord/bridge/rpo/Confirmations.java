@@ -41,11 +41,15 @@ public record Confirmations(String mirror, String destination, List<Position> po
         WRONG_PRINCIPAL
     }
 
-    /** A partition as its leader sees it; {@code attempt} and {@code enforced} are those of its {@link Limit}. */
-    public record Standing(Status status, long attempt, boolean enforced, Exposure exposure) {
+    /**
+     * A partition as its leader sees it; {@code attempt} and {@code enforced} are those of its {@link Limit}.
+     *
+     * @param transactional whether the partition has a transactional producer; checked only before a limit of 0 is enforced
+     */
+    public record Standing(Status status, long attempt, boolean enforced, boolean transactional, Exposure exposure) {
         /** Returns a result that says nothing about a limit. */
         public static Standing of(Status status) {
-            return new Standing(status, -1, false, Exposure.NONE);
+            return new Standing(status, -1, false, false, Exposure.NONE);
         }
     }
 
@@ -63,6 +67,7 @@ public record Confirmations(String mirror, String destination, List<Position> po
                     out.writeUTF(one.status().name());
                     out.writeLong(one.attempt());
                     out.writeBoolean(one.enforced());
+                    out.writeBoolean(one.transactional());
                     out.writeLong(one.exposure().ageMs());
                     out.writeLong(one.exposure().waitingMs());
                 }
@@ -78,6 +83,7 @@ public record Confirmations(String mirror, String destination, List<Position> po
                     standings.add(new Standing(
                             Status.valueOf(in.readUTF()),
                             in.readLong(),
+                            in.readBoolean(),
                             in.readBoolean(),
                             new Exposure(in.readLong(), in.readLong())));
                 }

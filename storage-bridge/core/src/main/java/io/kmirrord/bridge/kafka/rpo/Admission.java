@@ -4,6 +4,7 @@ package io.kmirrord.bridge.kafka.rpo;
 import io.kmirrord.bridge.rpo.Exposure;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +22,15 @@ final class Admission {
 
     private record Sample(long atMs, long logEnd) {}
 
+    private record Search(long attempt, boolean found) {}
+
     private final int leaderEpoch;
     private final long createdMs;
     private final Deque<Sample> unreached = new ArrayDeque<>();
     private final ConfirmedOffset confirmed = new ConfirmedOffset();
     private volatile @Nullable Sample base;
     private volatile long transactionSeenMs = Long.MIN_VALUE;
+    private volatile @Nullable Search searched;
 
     Admission(int leaderEpoch, long nowMs) {
         this.leaderEpoch = leaderEpoch;
@@ -49,6 +53,16 @@ final class Admission {
     boolean isFreeOfTransactions(long periodMs) {
         Sample present = base;
         return present != null && transactionSeenMs < present.atMs() - periodMs;
+    }
+
+    /** Returns whether a transaction was seen, or the search finds a producer. That locks the log, so it runs once per attempt. */
+    boolean hasTransactionalProducer(long attempt, BooleanSupplier search) {
+        Search last = searched;
+        if (last == null || last.attempt() != attempt) {
+            last = new Search(attempt, search.getAsBoolean());
+            searched = last;
+        }
+        return last.found() || transactionSeenMs != Long.MIN_VALUE;
     }
 
     boolean admits(long nowMs, long maxMs) {

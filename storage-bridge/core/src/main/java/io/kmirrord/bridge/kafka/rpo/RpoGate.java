@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
@@ -31,8 +32,9 @@ public final class RpoGate {
      * @param atMs read before {@code logEnd}
      * @param inTransaction whether a transaction is open; also read before {@code logEnd}
      * @param commonEnd the highest offset that the destination can share with it, by their leader epochs
+     * @param hadTransactions searches the producer state for a transactional producer
      */
-    record LeaderLog(int leaderEpoch, long atMs, boolean inTransaction, long logEnd, long commonEnd) {}
+    record LeaderLog(int leaderEpoch, long atMs, boolean inTransaction, long logEnd, long commonEnd, BooleanSupplier hadTransactions) {}
 
     private final LongSupplier clockMs;
     private volatile Map<Uuid, Limited> topics = Map.of();
@@ -155,6 +157,9 @@ public final class RpoGate {
                 confirmed ? Status.CONFIRMED : Status.UNCONFIRMED,
                 limit.attempt(),
                 limit.isEnforced(),
+                limit.maxMs() == 0
+                        && !limit.isEnforced()
+                        && admission.hasTransactionalProducer(limit.attempt(), log.hadTransactions()),
                 admission.exposure(nowMs()));
     }
 
@@ -165,10 +170,7 @@ public final class RpoGate {
 
     /** Fails the responses that wait under an earlier leader epoch of a partition. */
     public void epochChanged(Uuid topicId, int partition, int leaderEpoch) {
-        Limited topic = topics.get(topicId);
-        if (topic != null) {
-            admission(topic, partition, leaderEpoch);
-        }
+        admission(topicId, partition, leaderEpoch);
     }
 
     @Nullable

@@ -83,8 +83,13 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
                         .map(end -> end.offset())
                         .orElse(-1L);
         return partition.getLeaderEpoch() == leaderEpoch
-                ? new RpoGate.LeaderLog(leaderEpoch, atMs, inTransaction, logEnd, commonEnd)
+                ? new RpoGate.LeaderLog(leaderEpoch, atMs, inTransaction, logEnd, commonEnd, () -> hadTransactions(led.get()))
                 : null;
+    }
+
+    /** Only a transaction marker gives a producer a coordinator epoch. Kafka keeps it for {@code producer.id.expiration.ms}. */
+    private static boolean hadTransactions(UnifiedLog log) {
+        return log.activeProducers().stream().anyMatch(producer -> producer.coordinatorEpoch() >= 0);
     }
 
     /** Serves DESCRIBE_RPO_LIMITS; {@code viewOffset} must be read before the topics. */

@@ -49,7 +49,7 @@ final class DelayedResponseTest {
                         new Confirmations("west", "east", List.of()),
                         principal,
                         new Position(ID, 0, offset, 0),
-                        new RpoGate.LeaderLog(epoch, nowMs, inTransaction, LOG_END, LOG_END))
+                        new RpoGate.LeaderLog(epoch, nowMs, inTransaction, LOG_END, LOG_END, () -> false))
                 .status();
     }
 

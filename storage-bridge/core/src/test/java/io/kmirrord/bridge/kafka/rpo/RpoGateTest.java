@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
@@ -54,7 +56,7 @@ final class RpoGateTest {
                         from,
                         principal,
                         new Position(ID, 0, offset, 0),
-                        new RpoGate.LeaderLog(epoch, gate.nowMs(), false, logEnd, logEnd))
+                        new RpoGate.LeaderLog(epoch, gate.nowMs(), false, logEnd, logEnd, () -> false))
                 .status();
     }
 
@@ -96,6 +98,31 @@ final class RpoGateTest {
         assertThat(gate.enforces(new Uuid(1, 2))).isFalse();
         load(gate, LIMIT.at(Limit.Step.RELEASED).toText());
         assertThat(gate.isEmpty()).isTrue();
+    }
+
+    @Test
+    void aTransactionalProducerIsReportedOnlyBeforeLimitZeroAndSoughtOncePerAttempt() {
+        AtomicInteger searches = new AtomicInteger();
+        BooleanSupplier secondFinds = () -> searches.incrementAndGet() == 2;
+        assertThat(isTransactional(LIMIT.at(Limit.Step.OBSERVED), false, secondFinds)).isFalse();
+        assertThat(isTransactional(zero(2), false, secondFinds)).isFalse();
+        assertThat(isTransactional(zero(2), false, secondFinds)).isFalse();
+        assertThat(isTransactional(zero(3), false, secondFinds)).isTrue();
+        assertThat(isTransactional(zero(4), false, secondFinds)).isFalse();
+        assertThat(isTransactional(zero(4), true, secondFinds)).isTrue();
+        assertThat(isTransactional(zero(4), false, secondFinds)).as("between two transactions").isTrue();
+        assertThat(isTransactional(zero(5).at(Limit.Step.ENFORCED), false, secondFinds)).isFalse();
+        assertThat(searches).hasValue(3);
+    }
+
+    private static Limit zero(long attempt) {
+        return new Limit(attempt, Limit.Step.OBSERVED, 0, "west", "east", List.of(MIRROR));
+    }
+
+    private boolean isTransactional(Limit limit, boolean inTransaction, BooleanSupplier search) {
+        load(gate, limit.toText());
+        return gate.confirm(FROM, MIRROR, new Position(ID, 0, 0, 0), new RpoGate.LeaderLog(epoch, nowMs, inTransaction, 0, 0, search))
+                .transactional();
     }
 
     @Test
