@@ -226,6 +226,17 @@ final class Confirmer {
         return Map.copyOf(disproved);
     }
 
+    /** Returns the topics for which every source leader has reported that it has no limit, as after a switch there and back. */
+    Set<String> released() {
+        Set<String> topics = seen.keySet().stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));
+        seen.forEach((partition, last) -> {
+            if (last.standing().status() != Status.NO_LIMIT) {
+                topics.remove(partition.topic());
+            }
+        });
+        return topics;
+    }
+
     List<RpoReport.Alarm> alarms(long nowMs) {
         List<RpoReport.Alarm> alarms = new ArrayList<>();
         for (Local one : partitions) {

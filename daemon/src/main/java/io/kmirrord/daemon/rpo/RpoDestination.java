@@ -37,9 +37,11 @@ import io.kmirrord.statetopic.StateTopic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -129,13 +131,19 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
         confirmers.keySet().retainAll(wanted.keySet());
         closeOutdated(wanted);
         Map<UUID, Long> limitsMs = new HashMap<>();
-        wanted.values()
-                .forEach(one -> one.limits()
-                        .values()
-                        .forEach(limit -> limitsMs.merge(limit.topicId(), limit.maxMs(), Math::min)));
+        Set<UUID> recorded = new HashSet<>();
+        wanted.forEach((mirror, one) -> {
+            Set<String> released = confirmer(mirror).released();
+            one.limits().forEach((topic, limit) -> {
+                recorded.add(limit.topicId());
+                if (!released.contains(topic)) {
+                    limitsMs.merge(limit.topicId(), limit.maxMs(), Math::min);
+                }
+            });
+        });
         engine.limited().set(limitsMs, this::committed);
         List<ActorStatus> actors =
-                wanted.isEmpty() ? List.of() : Calls.await(() -> engine.statusesOf(limitsMs::containsKey));
+                wanted.isEmpty() ? List.of() : Calls.await(() -> engine.statusesOf(recorded::contains));
         List<RpoReport.Alarm> found = new ArrayList<>();
         List<StateRecord> withdrawn = new ArrayList<>();
         wanted.forEach((mirror, one) -> {

@@ -87,6 +87,19 @@ final class ConfirmerTest {
     }
 
     @Test
+    void aTopicCountsAsReleasedOnlyWhileNoLeaderHasItsLimit() {
+        source.agent((broker, payload) -> receipt(broker == 0 ? Standing.of(Status.NO_LIMIT) : GOOD));
+        runUntil(1_000);
+        assertThat(confirmer.released()).isEmpty();
+        source.agent((broker, payload) -> receipt(Standing.of(Status.NO_LIMIT)));
+        runUntil(2_000);
+        assertThat(confirmer.released()).containsExactly("orders");
+        source.agent((broker, payload) -> receipt(GOOD));
+        runUntil(3_000);
+        assertThat(confirmer.released()).isEmpty();
+    }
+
+    @Test
     void aRecreatedTopicDisprovesTheLimit() {
         source.agent((broker, payload) -> receipt(GOOD));
         topicId = new Uuid(9, 9);
