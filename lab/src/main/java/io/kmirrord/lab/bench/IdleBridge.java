@@ -49,10 +49,10 @@ final class IdleBridge implements Benchmark {
                 Broker.start(run, CONTROL, Testbed.builder("control", dir, run.cleanup())));
         Topics.await("the bridge listens", () -> Files.exists(bridges.socket(1)));
         // The control warms up the client, whose own start would otherwise count against the first broker.
-        brokers.get(2).flood(run.scaled(Duration.ofSeconds(5)));
+        brokers.get(2).producer().flood(run.scaled(Duration.ofSeconds(5)));
         brokers.subList(0, 2).forEach(broker -> run.record(broker.row(), broker.measure(run), 0, false));
         for (int count = 0; count < 3; count++) {
-            brokers.forEach(broker -> broker.flood(run.scaled(Duration.ofSeconds(5))));
+            brokers.forEach(broker -> broker.producer().flood(run.scaled(Duration.ofSeconds(5))));
         }
         for (int round = 1; round <= run.rounds(24) && (round == 1 || run.hasTime()); round++) {
             for (Broker broker : Run.inTurn(brokers, round)) {
@@ -77,18 +77,10 @@ final class IdleBridge implements Benchmark {
         }
 
         Map<String, Double> measure(Run run) {
-            double rate = flood(run.scaled(Duration.ofMillis(500)));
+            double rate = producer.flood(run.scaled(Duration.ofMillis(500)));
             producer.write(4_000, run.scaled(Duration.ofMillis(750)));
             return Map.of(
                     RATE, rate, P99, Latency.of(producer.acknowledged().take()).most());
-        }
-
-        /** Returns the records per second of a producer that sends as fast as it can. */
-        double flood(Duration duration) {
-            long start = System.nanoTime();
-            producer.write(PacedProducer.UNLIMITED, duration);
-            double seconds = (System.nanoTime() - start) / 1e9;
-            return producer.acknowledged().take().length / seconds;
         }
     }
 

@@ -69,6 +69,14 @@ final class PacedProducer implements AutoCloseable {
         producer.flush();
     }
 
+    /** Writes as fast as the broker allows, and returns the acknowledged records per second. */
+    double flood(Duration duration) {
+        long start = System.nanoTime();
+        write(UNLIMITED, duration);
+        double seconds = (System.nanoTime() - start) / 1e9;
+        return acknowledged.take().length / seconds;
+    }
+
     private void send(int partition) {
         long sent = System.nanoTime();
         byte[] value = ByteBuffer.allocate(recordBytes).putLong(sent).array();

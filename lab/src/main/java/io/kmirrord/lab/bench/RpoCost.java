@@ -121,15 +121,12 @@ final class RpoCost implements Benchmark {
                                 setup.east(),
                                 (quantity.equals(LIMITED) ? "rpo set west --max 60s" : "rpo release west")
                                         + " --yes --topics " + topic.name());
-                long start = System.nanoTime();
-                producer.write(PacedProducer.UNLIMITED, run.scaled(Duration.ofSeconds(2)));
-                double seconds = (System.nanoTime() - start) / 1e9;
                 run.record(
                         FLOOD,
                         quantity,
                         round,
                         round > 0,
-                        producer.acknowledged().take().length / seconds);
+                        producer.flood(run.scaled(Duration.ofSeconds(2))));
                 long records = setup.source().records(topic.name(), 1);
                 Topics.await(
                         "the mirror has caught up", () -> setup.destination().records(topic.name(), 1) == records);
