@@ -243,8 +243,9 @@ final class RpoSetCommand extends RpoVerb {
                 .flatMap(listed -> Stream.of(listed.split(",", -1)))
                 .collect(Collectors.toSet());
         if (!found.isEmpty() && !rejectTransactions) {
-            throw new FailedException("transactional producers have written to " + Texts.some(found)
-                    + ", and a limit of 0 would reject them; set a limit of 5s or more, or add --reject-transactions if they are no longer used");
+            throw new FailedException(
+                    "transactional producers have written to " + Texts.some(found)
+                            + ", and a limit of 0 would reject them; set a limit of 5s or more, or add --reject-transactions if they are no longer used");
         }
     }
 

@@ -94,7 +94,9 @@ final class Confirmer {
             // Until its leader responds, a partition has used at least the time for which it has been here.
             seen.putIfAbsent(
                     one.name(),
-                    new Seen(new Standing(Status.UNCONFIRMED, -1, one.limit().proven(), false, new Exposure(0, -1)), nowMs));
+                    new Seen(
+                            new Standing(Status.UNCONFIRMED, -1, one.limit().proven(), false, new Exposure(0, -1)),
+                            nowMs));
             byLeader.computeIfAbsent(leader(one), key -> new ArrayList<>()).add(one);
         }
         doubtsLeaders |= byLeader.remove(-1) != null;
@@ -228,7 +230,8 @@ final class Confirmer {
 
     /** Returns the topics for which every source leader has reported that it has no limit, as after a switch there and back. */
     Set<String> released() {
-        Set<String> topics = seen.keySet().stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> topics =
+                seen.keySet().stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));
         seen.forEach((partition, last) -> {
             if (last.standing().status() != Status.NO_LIMIT) {
                 topics.remove(partition.topic());

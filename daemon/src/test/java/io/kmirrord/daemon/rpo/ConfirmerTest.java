@@ -109,15 +109,16 @@ final class ConfirmerTest {
 
     @Test
     void anObservedLimitAndAnotherAttemptProveNothing() {
-        source.agent(
-                (broker, payload) -> receipt(new Standing(Status.CONFIRMED, 5 + broker, broker == 1, false, GOOD.exposure())));
+        source.agent((broker, payload) ->
+                receipt(new Standing(Status.CONFIRMED, 5 + broker, broker == 1, false, GOOD.exposure())));
         runUntil(1_000);
         assertThat(confirmer.meeting(CHECK, nowMs)).isEmpty();
     }
 
     @Test
     void aTransactionalProducerIsReportedEvenIfItsPartitionIsUnconfirmed() {
-        source.agent((broker, payload) -> receipt(new Standing(Status.UNCONFIRMED, 5, false, broker == 1, GOOD.exposure())));
+        source.agent(
+                (broker, payload) -> receipt(new Standing(Status.UNCONFIRMED, 5, false, broker == 1, GOOD.exposure())));
         runUntil(1_000);
         assertThat(confirmer.meeting(CHECK, nowMs)).isEqualTo(Map.of(DaemonRequest.RpoCheck.TRANSACTIONAL, "orders"));
     }

@@ -47,17 +47,22 @@ final class SecuredDestination {
         for (String user : List.of(OPERATOR, VIEWER, APPLICATION)) {
             files.put(
                     user,
-                    SecretFile.write(clusters.dir().resolve("users").resolve(user + ".properties"), client(user))
+                    SecretFile.write(cluster.dir().resolve("users").resolve(user + ".properties"), client(user))
                             .toString());
         }
     }
 
     /** @param own settings of the daemon */
     static SecuredDestination start(Clusters clusters, Map<String, String> own) {
+        return start(clusters, "destination", own);
+    }
+
+    /** @param name unique in the test class */
+    static SecuredDestination start(Clusters clusters, String name, Map<String, String> own) {
         ClusterSecurity security = new ClusterSecurity(
-                "destination", CertificateAuthority.create(clusters.dir().resolve("certificates")));
+                name, CertificateAuthority.create(clusters.dir().resolve(name + "-certificates")));
         Bridges bridges = new Bridges(BridgeJar.find(), clusters.socketDir(), Map.of("disk.floor.bytes", "0"));
-        KafkaCluster cluster = clusters.start("destination", bridges.installIn(security.addTo(KafkaCluster.builder())));
+        KafkaCluster cluster = clusters.start(name, bridges.installIn(security.addTo(KafkaCluster.builder())));
         security.admit(
                 cluster,
                 List.of(DAEMONS, OPERATOR, VIEWER, APPLICATION),
@@ -67,7 +72,7 @@ final class SecuredDestination {
         settings.putAll(own);
         security.client(DAEMONS).forEach((key, value) -> settings.put("kafka." + key, value));
         Daemons daemons = clusters.manage(
-                new Daemons(cluster, bridges, clusters.dir().resolve("daemons"), JavaCommand.ownClassPath(), settings));
+                new Daemons(cluster, bridges, cluster.dir().resolve("daemons"), JavaCommand.ownClassPath(), settings));
         daemons.start();
         return new SecuredDestination(clusters, security, cluster, daemons);
     }
@@ -95,6 +100,36 @@ final class SecuredDestination {
         Map<String, Object> properties = new HashMap<>(security.client(user));
         properties.put("bootstrap.servers", cluster.bootstrapServers());
         return properties;
+    }
+
+    /** Adds the mirror's user with the guide's permissions on a source, and gives another cluster's daemon a profile with it. */
+    void serveAsSourceOf(SecuredDestination destination) {
+        String user = "mirror";
+        security.admit(cluster, List.of(user), AclCommands.resource("source-rights.txt"));
+        destination.profiles.write(
+                cluster.name(),
+                Map.of(
+                        "bootstrap.servers",
+                        cluster.bootstrapServers(),
+                        "security.protocol",
+                        "SASL_SSL",
+                        "ssl.truststore.location",
+                        security.trustedAuthorities().toString(),
+                        "sasl.mechanism",
+                        "SCRAM-SHA-512",
+                        "sasl.username",
+                        user,
+                        "sasl.password.file",
+                        destination
+                                .profiles
+                                .file(cluster.name() + ".password", security.password(user))
+                                .toString()));
+    }
+
+    /** Returns the lines that name this cluster in mirrorctl's file of clusters, for a user. */
+    String definition(String user) {
+        return cluster.name() + ".bootstrap.servers=" + cluster.bootstrapServers() + "\n" + cluster.name()
+                + ".command.config=" + files.get(user) + "\n";
     }
 
     /** Runs {@code mirrorctl} as a user. */

@@ -31,7 +31,10 @@ record LinkedSites(TwoSites sites, List<FaultLink> links) {
     static final Duration SOON = Duration.ofMinutes(2);
 
     static LinkedSites start(Clusters clusters, KafkaClusterBuilder west, KafkaClusterBuilder east) {
-        TwoSites sites = TwoSites.start(clusters, west, east);
+        return link(clusters, TwoSites.start(clusters, west, east));
+    }
+
+    static LinkedSites link(Clusters clusters, TwoSites sites) {
         List<FaultLink> links = new ArrayList<>();
         List<String> addresses = new ArrayList<>();
         for (KafkaNode broker : sites.cluster("west").brokers()) {

@@ -52,7 +52,7 @@ public final class TieredBrokers {
     }
 
     /** Waits until an offset is at least the given one. */
-    static void await(Admin admin, TopicPartition partition, OffsetSpec spec, long offset) {
+    public static void await(Admin admin, TopicPartition partition, OffsetSpec spec, long offset) {
         assertThat(Poll.until(Duration.ofMinutes(2), () -> offset(admin, partition, spec) >= offset))
                 .as("%s of %s reaches %d", spec, partition, offset)
                 .isTrue();

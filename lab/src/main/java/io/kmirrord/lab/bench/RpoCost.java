@@ -121,12 +121,7 @@ final class RpoCost implements Benchmark {
                                 setup.east(),
                                 (quantity.equals(LIMITED) ? "rpo set west --max 60s" : "rpo release west")
                                         + " --yes --topics " + topic.name());
-                run.record(
-                        FLOOD,
-                        quantity,
-                        round,
-                        round > 0,
-                        producer.flood(run.scaled(Duration.ofSeconds(2))));
+                run.record(FLOOD, quantity, round, round > 0, producer.flood(run.scaled(Duration.ofSeconds(2))));
                 long records = setup.source().records(topic.name(), 1);
                 Topics.await(
                         "the mirror has caught up", () -> setup.destination().records(topic.name(), 1) == records);

@@ -19,7 +19,7 @@ import java.util.UUID;
  */
 public record Confirmations(String mirror, String destination, List<Position> positions) {
     /** Far above Kafka's own tags. Another layout needs another tag. */
-    public static final int TAG = 0x6b6d01;
+    public static final int TAG = 0x6b6d02;
 
     /**
      * The log of a mirror partition.

@@ -43,11 +43,13 @@ final class LimitTest {
     void theSentFormsAreFixedAndRejectedIfTruncated() {
         Confirmations sent = new Confirmations("w", "e", List.of(new Confirmations.Position(new UUID(1, 2), 3, 4, 5)));
         Confirmations.Receipt receipt = new Confirmations.Receipt(
-                "u", List.of(new Confirmations.Standing(Confirmations.Status.CONFIRMED, 7, true, new Exposure(1, -1))));
+                "u",
+                List.of(new Confirmations.Standing(
+                        Confirmations.Status.CONFIRMED, 7, true, false, new Exposure(1, -1))));
         assertThat(HexFormat.of().formatHex(sent.toBytes()))
                 .isEqualTo("0001770001650000000000000001000000000000000200000003000000000000000400000005");
         assertThat(HexFormat.of().formatHex(receipt.toBytes()))
-                .isEqualTo("0001750009434f4e4649524d45440000000000000007010000000000000001ffffffffffffffff");
+                .isEqualTo("0001750009434f4e4649524d4544000000000000000701000000000000000001ffffffffffffffff");
         assertThat(Confirmations.parse(sent.toBytes())).isEqualTo(sent);
         assertThat(Confirmations.Receipt.parse(receipt.toBytes())).isEqualTo(receipt);
         assertThatThrownBy(() -> Confirmations.parse(Arrays.copyOf(sent.toBytes(), 20)))

@@ -69,8 +69,8 @@ public final class BrokerHooks implements HookTarget {
         Refusals refusals = new Refusals(node.line().log(), clockMs);
         this.rejected = new RejectedBatches(node.line(), clockMs);
         this.gate = new Gate(node.fences(), resets, refusals, rejected);
-        this.produce =
-                new ProduceHook(node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()), rejected);
+        this.produce = new ProduceHook(
+                node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()), rejected);
         this.moved = new MovedClients(node.fences(), node.line().clients(), node::movable);
     }
 

@@ -4,6 +4,8 @@ package io.kmirrord.bridge.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.kafka.line44.Line44;
+import io.kmirrord.bridge.kafka.rpo.ConfirmedLimit;
+import io.kmirrord.bridge.kafka.rpo.DelayedResponse;
 import io.kmirrord.bridge.wire.Fence;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
@@ -76,6 +79,24 @@ final class GateTest {
                 assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
                         .isNull();
             }
+        }
+    }
+
+    @Test
+    void atLimitZeroOnlyRecordsWhoseResponseIsDelayedAreAppended() throws IOException {
+        TopicIdPartition orders = new TopicIdPartition(RealLog.TOPIC_ID, 0, "orders");
+        try (RealLog real = new RealLog(dir, "orders")) {
+            ConfirmedLimit.put(fences.rpo(), RealLog.TOPIC_ID, 1, 60_000);
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT)).isNull();
+            ConfirmedLimit.put(fences.rpo(), RealLog.TOPIC_ID, 1, 0);
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT))
+                    .isInstanceOf(NotEnoughReplicasException.class);
+            DelayedResponse delayed = new DelayedResponse(fences.rpo());
+            delayed.add(orders, RealLog.TOPIC_ID, () -> 1);
+            delayed.announce(Map.of(orders, RECORDS));
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.CLIENT)).isNull();
+            assertThat(gate.decide(real.log, RECORDS, 1, AppendOrigin.COORDINATOR))
+                    .isNull();
         }
     }
 

@@ -34,7 +34,13 @@ public final class RpoGate {
      * @param commonEnd the highest offset that the destination can share with it, by their leader epochs
      * @param hadTransactions searches the producer state for a transactional producer
      */
-    record LeaderLog(int leaderEpoch, long atMs, boolean inTransaction, long logEnd, long commonEnd, BooleanSupplier hadTransactions) {}
+    record LeaderLog(
+            int leaderEpoch,
+            long atMs,
+            boolean inTransaction,
+            long logEnd,
+            long commonEnd,
+            BooleanSupplier hadTransactions) {}
 
     private final LongSupplier clockMs;
     private volatile Map<Uuid, Limited> topics = Map.of();

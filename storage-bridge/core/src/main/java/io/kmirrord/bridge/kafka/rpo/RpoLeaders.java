@@ -83,7 +83,8 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
                         .map(end -> end.offset())
                         .orElse(-1L);
         return partition.getLeaderEpoch() == leaderEpoch
-                ? new RpoGate.LeaderLog(leaderEpoch, atMs, inTransaction, logEnd, commonEnd, () -> hadTransactions(led.get()))
+                ? new RpoGate.LeaderLog(
+                        leaderEpoch, atMs, inTransaction, logEnd, commonEnd, () -> hadTransactions(led.get()))
                 : null;
     }
 

@@ -104,14 +104,18 @@ final class RpoGateTest {
     void aTransactionalProducerIsReportedOnlyBeforeLimitZeroAndSoughtOncePerAttempt() {
         AtomicInteger searches = new AtomicInteger();
         BooleanSupplier secondFinds = () -> searches.incrementAndGet() == 2;
-        assertThat(isTransactional(LIMIT.at(Limit.Step.OBSERVED), false, secondFinds)).isFalse();
+        assertThat(isTransactional(LIMIT.at(Limit.Step.OBSERVED), false, secondFinds))
+                .isFalse();
         assertThat(isTransactional(zero(2), false, secondFinds)).isFalse();
         assertThat(isTransactional(zero(2), false, secondFinds)).isFalse();
         assertThat(isTransactional(zero(3), false, secondFinds)).isTrue();
         assertThat(isTransactional(zero(4), false, secondFinds)).isFalse();
         assertThat(isTransactional(zero(4), true, secondFinds)).isTrue();
-        assertThat(isTransactional(zero(4), false, secondFinds)).as("between two transactions").isTrue();
-        assertThat(isTransactional(zero(5).at(Limit.Step.ENFORCED), false, secondFinds)).isFalse();
+        assertThat(isTransactional(zero(4), false, secondFinds))
+                .as("between two transactions")
+                .isTrue();
+        assertThat(isTransactional(zero(5).at(Limit.Step.ENFORCED), false, secondFinds))
+                .isFalse();
         assertThat(searches).hasValue(3);
     }
 
@@ -121,7 +125,11 @@ final class RpoGateTest {
 
     private boolean isTransactional(Limit limit, boolean inTransaction, BooleanSupplier search) {
         load(gate, limit.toText());
-        return gate.confirm(FROM, MIRROR, new Position(ID, 0, 0, 0), new RpoGate.LeaderLog(epoch, nowMs, inTransaction, 0, 0, search))
+        return gate.confirm(
+                        FROM,
+                        MIRROR,
+                        new Position(ID, 0, 0, 0),
+                        new RpoGate.LeaderLog(epoch, nowMs, inTransaction, 0, 0, search))
                 .transactional();
     }
 
