@@ -12,6 +12,7 @@ import io.kmirrord.it.fixture.AdminAnswers;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
+import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.Versions;
@@ -167,10 +168,33 @@ final class RpoDisasterIT {
         pair.on("east", "rpo release stalled --yes --timeout 3m");
     }
 
+    @Test
+    @Order(3)
+    void aSourceBelowItsMinimumIsrOpensWhenTheMinimumIsLowered() {
+        String topic = "degraded";
+        Records.create(
+                pair.west(), new NewTopic(topic, Map.of(0, List.of(1, 3))).configs(Map.of("min.insync.replicas", "2")));
+        pair.mirror(topic, topic, " --set replication.factor=3");
+        pair.on("east", "rpo set degraded --max 5s --yes");
+        KafkaNode follower = pair.west().node(3);
+        follower.stop();
+        try (TopicSettings settings = new TopicSettings(pair.west())) {
+            pair.awaitWrite("west", topic, ACCEPTED);
+            // Writes with acks=1 stay above the high watermark, where the mirror cannot fetch them.
+            pair.awaitWrite("west", topic, CLOSED);
+            settings.set(topic, Map.of("min.insync.replicas", "1"));
+            pair.awaitWrite("west", topic, ACCEPTED);
+        } finally {
+            follower.start();
+        }
+        awaitInSync(site("west"), topic);
+        pair.on("east", "rpo release degraded --yes --timeout 3m");
+    }
+
     /** Each disaster strikes three topics: with limit 0, with a time limit, and, to test the ledger, without a limit. */
     @ParameterizedTest
     @MethodSource("seeds")
-    @Order(3)
+    @Order(4)
     void aDisasterLosesAtMostTheLimit(long seed) {
         String mirror = "seed" + seed;
         List<String> topics = List.of(mirror + "-zero", mirror + "-timed", mirror + "-unlimited");

@@ -115,7 +115,7 @@ public final class BrokerHooks implements HookTarget {
         }
         AbstractResponse response = new RpoLeaders(
                         node.fences().rpo(), node.fences().topics(), apis.replicaManager())
-                .respond(line.body(request), context.principal().toString());
+                .respond(line.body(request), context.principal().toString(), StuckHighWatermark::raise);
         if (response != null) {
             line.respond(apis, request, response);
         }

@@ -3,6 +3,7 @@ package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.kafka.StuckHighWatermark;
 import io.kmirrord.bridge.kafka.TransactionHook;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.Request;
@@ -71,6 +72,7 @@ record DescribeHoldsOp(BrokerNode node) {
         if (led.isEmpty()) {
             return Optional.of(name + " is changing its leader");
         }
+        StuckHighWatermark.raise(partition.get());
         UnifiedLog log = led.get();
         long stable = log.lastStableOffset();
         long highWatermark = log.highWatermark();

@@ -22,7 +22,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.server.replica.ReplicaState;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
-import scala.Option;
 
 /** A local replica, as one request sees it. Not kept beyond the request. */
 final class Replica {
@@ -86,24 +85,6 @@ final class Replica {
      */
     boolean maybeIncrementHighWatermark(UnifiedLog log) {
         return BrokerMembers.maybeIncrementHighWatermark(partition, log, System.currentTimeMillis());
-    }
-
-    /** Raises the high watermark as far as the replicas allow, where this node leads. The caller holds no lock. */
-    void raiseHighWatermark() {
-        boolean raised;
-        Lock lock = readLock();
-        lock.lock();
-        try {
-            Option<UnifiedLog> log = partition.leaderLogIfLocal();
-            raised = log.isDefined()
-                    && log.get().highWatermark() < log.get().logEndOffset()
-                    && maybeIncrementHighWatermark(log.get());
-        } finally {
-            lock.unlock();
-        }
-        if (raised) {
-            partition.tryCompleteDelayedRequests();
-        }
     }
 
     /** Checks leadership; the caller holds one of the partition's locks. */

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.kafka.StuckHighWatermark;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.TopicIdPartition;
@@ -75,7 +76,7 @@ final class Replicas {
             try {
                 Replica replica = find(id);
                 if (replica.fence() != null) {
-                    replica.raiseHighWatermark();
+                    StuckHighWatermark.raise(replica.partition());
                 }
             } catch (BridgeException | RuntimeException e) {
                 LOG.debug("{}: has no high watermark here", id, e); // deleted, or its log dir is offline

@@ -10,6 +10,7 @@ import io.kmirrord.bridge.wire.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import kafka.cluster.Partition;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.common.TopicPartition;
@@ -30,13 +31,17 @@ import scala.Option;
 public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replicaManager) {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.gate");
 
-    /** Returns the response to an OffsetForLeaderEpoch request that carries well-formed {@link Confirmations}; null for any other. */
-    public @Nullable AbstractResponse respond(AbstractRequest request, String principal) {
+    /**
+     * Returns the response to an OffsetForLeaderEpoch request that carries well-formed {@link Confirmations}; null for any other.
+     *
+     * @param raise raises the high watermark of a partition whose destination lacks records
+     */
+    public @Nullable AbstractResponse respond(AbstractRequest request, String principal, Consumer<Partition> raise) {
         for (RawTaggedField field : request.data().unknownTaggedFields()) {
             Confirmations from = field.tag() == Confirmations.TAG ? parse(field.data()) : null;
             if (from != null) {
                 List<Standing> standings = from.positions().stream()
-                        .map(one -> confirm(from, principal, one))
+                        .map(one -> confirm(from, principal, one, raise))
                         .toList();
                 OffsetForLeaderEpochResponseData data = new OffsetForLeaderEpochResponseData();
                 data.unknownTaggedFields()
@@ -58,11 +63,19 @@ public record RpoLeaders(RpoGate gate, TopicsImage topics, ReplicaManager replic
         }
     }
 
-    private Standing confirm(Confirmations from, String principal, Position position) {
+    private Standing confirm(Confirmations from, String principal, Position position, Consumer<Partition> raise) {
         TopicImage topic = topics.getTopic(RpoGate.id(position.topicId()));
         Partition partition = topic == null ? null : local(topic, position.partition());
         RpoGate.LeaderLog log = partition == null ? null : read(partition, position.lastEpoch());
-        return log == null ? Standing.of(Status.NOT_LEADER) : gate.confirm(from, principal, position, log);
+        if (partition == null || log == null) {
+            return Standing.of(Status.NOT_LEADER);
+        }
+        Standing standing = gate.confirm(from, principal, position, log);
+        // Not for a request that the gate ignored, which any client can send.
+        if (standing.attempt() >= 0 && position.offset() < log.logEnd()) {
+            raise.accept(partition);
+        }
+        return standing;
     }
 
     /** Takes no lock of the partition: an unchanged leader epoch shows that all values belong to one leadership. */
