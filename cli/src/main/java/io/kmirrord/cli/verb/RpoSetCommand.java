@@ -274,12 +274,16 @@ final class RpoSetCommand extends RpoVerb {
         notes.add("if the destination is lost, the source rejects writes until you run: mirrorctl --cluster " + source
                 + " rpo release " + mirror + " --force");
         Map<String, Integer> minInSync = here.minInSync(names);
+        Map<String, DestinationTopic> found = here.topics(names);
+        // Kafka lowers the minimum to the replication factor.
         List<String> fragile = names.stream()
-                .filter(name -> minInSync.getOrDefault(name, 1) < 2)
+                .filter(name -> minInSync.getOrDefault(name, 1) < 2
+                        || found.getOrDefault(name, DestinationTopic.HIDDEN).replicas().stream()
+                                .anyMatch(one -> one.assigned() < 2))
                 .toList();
         if (!fragile.isEmpty()) {
             notes.add(
-                    "warning: a confirmed record may be on only one destination broker, because min.insync.replicas is 1 or unknown for "
+                    "warning: a confirmed record may be on only one destination broker, because the replication factor or min.insync.replicas is 1 or unknown for "
                             + Texts.some(fragile));
         }
         if (principals.contains("User:ANONYMOUS")) {

@@ -69,8 +69,12 @@ final class RpoTopicsIT {
     @Order(1)
     void aNewPartitionFailsNoSend() throws Exception {
         Records.create(pair.west(), "growing", 1, 1);
-        pair.mirror("growing", "growing", "");
-        pair.on("east", "rpo set growing --max 60s --yes");
+        pair.mirror("growing", "growing", " --set topic.config.min.insync.replicas=2");
+        assertThat(pair.on("east", "rpo set growing --max 60s --yes")
+                        .path("notes")
+                        .toString())
+                .as("one replica, whatever the minimum")
+                .contains("on only one destination broker");
         try (WriteLedger ledger = new WriteLedger(pair.west(), "growing", 1)) {
             ledger.awaitProgress();
             admin("west")

@@ -15,6 +15,7 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -44,7 +45,8 @@ final class HeldHighWatermarkIT {
                         .configs(Map.of("min.insync.replicas", "2")));
         follower.stop();
         BridgeCluster.until(
-                "the ISR shrinks", () -> describe(cluster).partitions().get(0).isr().size() == 1);
+                "the ISR shrinks",
+                () -> describe(cluster).partitions().get(0).isr().size() == 1);
         try (Producer<String, String> producer = Clients.plain(leader.address(), "1")) {
             Clients.send(producer, TOPIC, 0, "above the high watermark");
         }
@@ -67,6 +69,10 @@ final class HeldHighWatermarkIT {
     }
 
     private static TopicDescription describe(BridgeCluster cluster) throws Exception {
-        return cluster.admin().describeTopics(List.of(TOPIC)).allTopicNames().get().get(TOPIC);
+        return Objects.requireNonNull(cluster.admin()
+                .describeTopics(List.of(TOPIC))
+                .allTopicNames()
+                .get()
+                .get(TOPIC));
     }
 }

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * (hazards.md#overtaken-retries). Thread-safe.
  */
 final class RejectedBatches {
-    /** A later batch follows on the same connection, where a response can be delayed for 5 s at an RPO limit of 0. */
+    /**
+     * A later batch follows on the same connection, normally within milliseconds. This outlasts a response that an RPO limit of 0
+     * delays in between, and bounds the wait of a producer that has retried on another cluster.
+     */
     static final long KEEP_MS = 10_000;
 
     /** Bounds the memory to about 15 MB. Further producers are left to Kafka. */
