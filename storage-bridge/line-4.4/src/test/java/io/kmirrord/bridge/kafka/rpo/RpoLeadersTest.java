@@ -15,7 +15,7 @@ import org.apache.kafka.image.TopicsImage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which requests the bridge takes from Kafka. */
+/** The bridge responds only to well-formed confirmations. */
 final class RpoLeadersTest {
     private static final byte[] VALID =
             new Confirmations("west", "east", List.of(new Confirmations.Position(new UUID(7, 8), 0, 0, -1))).toBytes();
