@@ -43,6 +43,8 @@ class PlannedLossIT {
     private static final String MIRROR = MirrorFixture.MIRROR;
     /** Records that are known to be missing when the source dies. */
     private static final long KNOWN = 5_000;
+    /** Makes {@link #KNOWN} records larger than the burst of about 500 KB that the quota allows. */
+    private static final String PADDING = " ".repeat(150);
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -70,7 +72,8 @@ class PlannedLossIT {
         AtomicBoolean writing = new AtomicBoolean(true);
         Thread load = new Thread(() -> write(source, writing), "load");
         load.start();
-        assertThat(Poll.until(SOON, () -> missing(here, "lag", MIRROR) > KNOWN))
+        // Twice as many, because a burst can arrive between the report and the kill.
+        assertThat(Poll.until(SOON, () -> missing(here, "lag", MIRROR) > 2 * KNOWN))
                 .as(() -> Console.at(here, "lag", MIRROR) + fixture.daemonLogs())
                 .isTrue();
         source.node(1).kill();
@@ -121,7 +124,7 @@ class PlannedLossIT {
                 "1000")) {
             for (int number = 0; writing.get(); number++) {
                 Future<RecordMetadata> unused =
-                        producer.send(new ProducerRecord<>(ORDERS.topic(), 0, null, "order " + number));
+                        producer.send(new ProducerRecord<>(ORDERS.topic(), 0, null, "order " + number + PADDING));
                 if (number % 100 == 0) {
                     producer.flush();
                 }
