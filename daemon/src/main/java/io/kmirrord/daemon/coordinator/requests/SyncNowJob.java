@@ -40,6 +40,7 @@ public final class SyncNowJob {
             put("grown", found.grown());
             put("stopped", found.stopped());
             details.put(SyncReports.TOPICS, Integer.toString(found.skipped().size()));
+            found.failures().forEach(failure -> problems.add(SyncReports.TOPICS + ": " + failure.text()));
         } catch (NoAnswerException e) {
             problems.add(SyncReports.TOPICS + ": " + e.getMessage());
         }

@@ -53,6 +53,14 @@ public final class DiscoveryJob {
      */
     public record Found(List<String> started, List<String> grown, List<String> stopped, List<Skipped> skipped) {
         static final Found NOTHING = new Found(List.of(), List.of(), List.of(), List.of());
+
+        /** Returns why the discovery itself failed. Topics that only wait for a node were found, and are no failure. */
+        public List<Skipped> failures() {
+            return skipped.stream()
+                    .filter(one -> one.kind().equals("mirror"))
+                    .filter(one -> !one.reason().equals(Refusal.Code.NODES_UNKNOWN.name()))
+                    .toList();
+        }
     }
 
     public DiscoveryJob(MirrorCalls calls, Claims claims) {

@@ -137,7 +137,39 @@ final class DiscoveryTest {
         site.source.fail(new IllegalStateException("connection refused"));
         RecordValue.Outcome failed = sync("s2");
         assertThat(failed.done()).isFalse();
-        assertThat(failed.message()).contains("groups: connection refused", "configs: connection refused");
+        assertThat(failed.message())
+                .contains(
+                        "groups: connection refused",
+                        "configs: connection refused",
+                        "topics: cannot list the source's topics: connection refused");
+    }
+
+    @Test
+    void aSyncFailsIfOnlyItsDiscoveryFails() {
+        site.topic.put(
+                new RecordKey.Mirror("m", 2, "op"),
+                new RecordValue.Mirror(
+                        Map.of("source.bootstrap.servers", "source:9092"),
+                        List.of("("),
+                        List.of(),
+                        "source",
+                        1,
+                        false,
+                        0));
+        awaitReported("BAD_PATTERN");
+        RecordValue.Outcome outcome = sync("s1");
+        assertThat(outcome.done()).as(outcome.message()).isFalse();
+        assertThat(outcome.message()).startsWith("not synced: topics: ");
+    }
+
+    @Test
+    void aSyncCountsPostponedTopicsAsSkipped() {
+        site.destination.nodes(Set.of(1, 2), Set.of(1, 2));
+        site.source.topic("b", B, 1);
+        awaitReported("NODES_UNKNOWN");
+        RecordValue.Outcome outcome = sync("s1");
+        assertThat(outcome.done()).as(outcome.message()).isTrue();
+        assertThat(outcome.details()).containsEntry("topics", "1");
     }
 
     @Test
