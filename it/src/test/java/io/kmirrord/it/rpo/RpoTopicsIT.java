@@ -109,6 +109,10 @@ final class RpoTopicsIT {
             topics.forEach(topic ->
                     TieredBrokers.await(admin(cluster), new TopicPartition(topic, 0), OffsetSpec.earliestLocal(), 1));
         }
+        // Otherwise the source can delete the next record before the mirror fetches it.
+        try (TopicSettings west = new TopicSettings(pair.west())) {
+            west.set("expired", Map.of("retention.ms", "-1"));
+        }
         east().node(1).restart();
         pair.west().node(1).restart();
         topics.forEach(topic -> Records.write(pair.west(), new TopicPartition(topic, 0), 1, "second"));
