@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,17 +42,15 @@ final class SourceTextTest {
 
     @Test
     void noFileIsLongerThanTheLimitAndMostAreSmall() {
-        assertThat(SOURCES).allSatisfy((path, text) -> assertThat(text.lines()).hasSizeLessThanOrEqualTo(MAX_LINES));
-        assertThat(SOURCES.values())
-                .filteredOn(text -> text.lines().count() <= USUAL_LINES)
-                .hasSizeGreaterThan(SOURCES.size() / 2);
+        assertThat(filesWith(text -> text.lines().count() > MAX_LINES)).isEmpty();
+        assertThat(filesWith(text -> text.lines().count() <= USUAL_LINES)).hasSizeGreaterThan(SOURCES.size() / 2);
     }
 
     @Test
     void aTypeCommentSaysWhatTheTypeIs() {
-        assertThat(SOURCES)
-                .allSatisfy(
-                        (path, text) -> assertThat(text.split("/\\*\\*")).noneMatch(SourceTextTest::asksAboutAType));
+        assertThat(filesWith(text -> Stream.of(text.split("/\\*\\*")).anyMatch(SourceTextTest::asksAboutAType)))
+                .as("files with a type comment that starts like a question")
+                .isEmpty();
     }
 
     @Test
@@ -61,6 +60,14 @@ final class SourceTextTest {
                 .map(path -> path.resolveSibling("package-info.java"))
                 .isNotEmpty()
                 .allSatisfy(info -> assertThat(SOURCES.get(info)).contains("<p>Threads: "));
+    }
+
+    /** Returns paths, so that a failure does not print the text of every file. */
+    private static List<Path> filesWith(Predicate<String> text) {
+        return SOURCES.entrySet().stream()
+                .filter(source -> text.test(source.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static boolean asksAboutAType(String fromComment) {
