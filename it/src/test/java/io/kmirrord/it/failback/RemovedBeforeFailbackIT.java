@@ -225,8 +225,11 @@ class RemovedBeforeFailbackIT {
     void aCleanerPassedTheCut(int replicas) throws Exception {
         TopicPartition partition = compacted("cleaned-" + replicas, replicas, Map.of());
         int end = KEYS + writeTailOfA(partition);
-        assertThat(Poll.until(SOON, () -> replicas(partition).values().stream().allMatch(count -> count == 0)))
-                .as("records of A below the cut, by node: %s", replicas(partition))
+        // The cleaner can take two passes, and a config change does not end one that is running.
+        assertThat(Poll.until(
+                        SOON,
+                        () -> replicas(partition, 2 * KEYS).values().stream().allMatch(count -> count == 0)))
+                .as("superseded records of A, by node: %s", replicas(partition, 2 * KEYS))
                 .isTrue();
         atA.set(partition.topic(), NOT_CLEANED);
         SavedRecords saved = remembered(partition);
@@ -235,7 +238,7 @@ class RemovedBeforeFailbackIT {
                         + ") because the log cleaner has passed that offset and keys below it may be lost");
         back.agree(partition.topic(), OVERWRITE);
         saved.require(partition, 0);
-        assertThat(replicas(partition))
+        assertThat(replicas(partition, KEYS))
                 .hasSize(replicas)
                 .allSatisfy((node, count) -> assertThat(count).isEqualTo(KEYS));
         requireGoesOn(partition, replicas);
@@ -307,15 +310,15 @@ class RemovedBeforeFailbackIT {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Records below the cut that each replica of A has, by node. */
-    private static Map<Integer, Integer> replicas(TopicPartition partition) {
+    /** Records below an offset that each replica of A has, by node. */
+    private static Map<Integer, Integer> replicas(TopicPartition partition, long below) {
         Map<Integer, Integer> counts = new HashMap<>();
         LogBytes.ofAll(back.destination().cluster(), partition).keySet().forEach(id -> {
             KafkaNode node = back.destination().cluster().node(Objects.requireNonNull(id));
             counts.put(
                     node.id(),
                     LogBytes.batches(node, partition).stream()
-                            .filter(batch -> batch.header().baseOffset() < KEYS)
+                            .filter(batch -> batch.header().baseOffset() < below)
                             .mapToInt(batch -> batch.header().recordCount())
                             .sum());
         });
