@@ -147,19 +147,30 @@ class DestinationRightsIT {
                 right.pattern(),
                 new AccessControlEntry(
                         right.entry().principal(), "*", right.entry().operation(), AclPermissionType.DENY));
+        // A daemon reads earlier progress only if it takes over a partition whose source is unreachable.
+        boolean needsOutage = right.pattern().name().equals("__mirror_progress")
+                && right.entry().operation() == AclOperation.READ;
         here.acls().put(denied);
         try {
+            if (needsOutage) {
+                source.node(1).kill();
+            }
             if (right.pattern().name().startsWith("__")
                     || right.pattern().resourceType() == ResourceType.TRANSACTIONAL_ID) {
                 here.daemon().stop();
                 here.daemon().start();
             }
-            changeEverything();
+            if (!needsOutage) {
+                changeEverything();
+            }
             assertThat(Poll.until(SOON, () -> named(right)))
                     .as(() -> right + "\n" + evidence())
                     .isTrue();
         } finally {
             here.acls().take(denied);
+            if (needsOutage) {
+                source.node(1).start();
+            }
         }
     }
 
