@@ -65,8 +65,9 @@ final class DashboardsAndAlertsIT {
             "kmirrord mirror, 13 Failures, A",
             "kmirrord mirror, 14 Not synced, A");
 
-    /** Metrics that begin with the first gap, or the first finding. */
-    private static final Set<String> SINCE_TROUBLE = Set.of("kmirrord_gap_offsets_total", "kmirrord_findings");
+    /** Metrics that need a gap, a finding, or consistent failover, for which OrdinaryEventsIT checks the metric. */
+    private static final Set<String> CONDITIONAL = Set.of(
+            "kmirrord_gap_offsets_total", "kmirrord_findings", "kmirrord_mirror_consistent_recovery_point_age_seconds");
 
     private static final Pattern METRIC = Pattern.compile("\\bkmirrord_\\w+");
 
@@ -182,8 +183,8 @@ final class DashboardsAndAlertsIT {
             METRIC.matcher(query).results().forEach(name -> metrics.put(name.group(), name.group()));
         }
         assertThat(metrics).hasSizeGreaterThan(10);
-        Poll.until(SOON, () -> empty(metrics).equals(SINCE_TROUBLE));
-        assertThat(empty(metrics)).isEqualTo(SINCE_TROUBLE);
+        Poll.until(SOON, () -> empty(metrics).equals(CONDITIONAL));
+        assertThat(empty(metrics)).isEqualTo(CONDITIONAL);
     }
 
     /** Their expressions without the time that they wait: an alert that would fire in an hour is wrong too. */
