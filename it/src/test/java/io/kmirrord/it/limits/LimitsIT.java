@@ -101,14 +101,15 @@ class LimitsIT {
 
     @Test
     void limitsCountAtOnceAndCostNoRecord() throws Exception {
-        KafkaCluster source = CLUSTERS.start("source", KafkaCluster.builder().brokers(1));
+        KafkaCluster source =
+                CLUSTERS.start("limited-source", KafkaCluster.builder().brokers(1));
         Records.create(source, TOPIC, PARTITIONS, 1);
         for (int i = 0; i < PARTITIONS * BATCHES; i++) {
             Records.write(source, new TopicPartition(TOPIC, i % PARTITIONS), 1, BATCH_BYTES);
         }
         MirrorFixture mirror = MirrorFixture.start(
                 CLUSTERS,
-                "destination",
+                "limited-destination",
                 source,
                 KafkaCluster.builder().brokers(1),
                 List.of(TOPIC),
