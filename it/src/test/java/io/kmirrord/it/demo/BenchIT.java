@@ -38,6 +38,7 @@ final class BenchIT {
         "small-batches, '50 partitions, warm'",
         "replicas, '1 KB random, 6 partitions, warm'",
         "idle-bridge, 'with the agent, warm'",
+        "rpo, 'batches of 1 KB, warm'",
         "busy-partitions, 'daemon start, 2,500 partitions, warm'"
     })
     void aBenchmarkFillsEveryCellOfItsRow(String name, String row) throws Exception {

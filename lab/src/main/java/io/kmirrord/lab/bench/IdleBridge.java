@@ -8,9 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.DoubleStream;
 
 /**
  * Measures what the agent costs a broker that mirrors nothing. Two JVMs differ even with the same code, and no number of rounds averages that out,
@@ -108,25 +106,5 @@ final class IdleBridge implements Benchmark {
             return "within 2%";
         }
         return low > 1 + TOLERANCE || high < 1 - TOLERANCE ? "more than 2%" : "2% is not resolved";
-    }
-
-    /** A median and its distribution-free 95% confidence interval; the bounds are NaN if there are too few values. */
-    private record Interval(double median, double low, double high) {
-
-        static Interval of(double[] values) {
-            double[] sorted = DoubleStream.of(values).sorted().toArray();
-            double median = Results.median(DoubleStream.of(sorted));
-            // The number of values below the true median is binomial; this is its normal approximation.
-            int rank = (int) Math.floor((sorted.length + 1 - 1.96 * Math.sqrt(sorted.length)) / 2);
-            return rank < 1
-                    ? new Interval(median, Double.NaN, Double.NaN)
-                    : new Interval(median, sorted[rank - 1], sorted[sorted.length - rank]);
-        }
-
-        String text() {
-            return Double.isNaN(low)
-                    ? "too few rounds"
-                    : String.format(Locale.ROOT, "%.3f (%.3f–%.3f)", median, low, high);
-        }
     }
 }

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** Measures what RPO limits cost the producers of a source, whose destination is distant and has three replicas. Stateless. */
 final class RpoCost implements Benchmark {
@@ -46,7 +47,7 @@ final class RpoCost implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(10);
+        return Duration.ofMinutes(20);
     }
 
     @Override
@@ -57,7 +58,9 @@ final class RpoCost implements Benchmark {
                         .value(LIMITED, 0)
                         .ratio("60 s ÷ no limit", LIMITED, UNLIMITED)
                         .target(row -> "≥ 0.95")
-                + "\n"
+                + "\nMedian of the warm ratios, with its 95% confidence interval: "
+                + Interval.of(samples.ratios(FLOOD, true, LIMITED, UNLIMITED)).text()
+                + ".\n\n"
                 + samples.rows(row -> !row.equals(FLOOD))
                         .table("p50 of an acknowledgement, ms")
                         .value(PLAIN, 1)
@@ -109,24 +112,35 @@ final class RpoCost implements Benchmark {
         }
     }
 
-    /** Small batches, because the check is per batch. */
+    /** Small batches, because the check is per batch. Many rounds, because one varies by far more than the 5% to be resolved. */
     private static void throughput(Setup setup, Topic topic) {
         Run run = setup.run();
         PacedProducer producer = setup.producer(
                 setup.west(), topic, Map.of("batch.size", 1_000, "linger.ms", 0, "buffer.memory", 200_000));
-        for (int round = 0; round <= run.rounds(16) && run.hasTime(); round++) {
+        String current = UNLIMITED;
+        for (int round = 0; round <= run.rounds(200) && run.hasTime(); round++) {
             for (String quantity : Run.inTurn(List.of(LIMITED, UNLIMITED), round)) {
-                setup.pair()
-                        .change(
-                                setup.east(),
-                                (quantity.equals(LIMITED) ? "rpo set west --max 60s" : "rpo release west")
-                                        + " --yes --topics " + topic.name());
-                run.record(FLOOD, quantity, round, round > 0, producer.flood(run.scaled(Duration.ofSeconds(2))));
+                if (!quantity.equals(current)) {
+                    String command = quantity.equals(LIMITED) ? "rpo set west --max 60s" : "rpo release west";
+                    changeUnderLoad(setup, producer, command + " --yes --topics " + topic.name());
+                    current = quantity;
+                }
+                run.record(FLOOD, quantity, round, round > 0, producer.flood(run.scaled(Duration.ofSeconds(1))));
                 long records = setup.source().records(topic.name(), 1);
                 Topics.await(
                         "the mirror has caught up", () -> setup.destination().records(topic.name(), 1) == records);
             }
         }
+    }
+
+    /** Setting a limit takes longer than releasing it. Without load, only the samples with a limit would start on an idle machine. */
+    private static void changeUnderLoad(Setup setup, PacedProducer producer, String command) {
+        CompletableFuture<Void> change =
+                CompletableFuture.runAsync(() -> setup.pair().change(setup.east(), command));
+        while (!change.isDone()) {
+            producer.flood(Duration.ofMillis(100));
+        }
+        change.join();
     }
 
     private static void latency(Setup setup, Load load, Topic plain, Topic limited, Topic local) {
