@@ -47,7 +47,7 @@ final class RpoCost implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(20);
+        return Duration.ofMinutes(25);
     }
 
     @Override
