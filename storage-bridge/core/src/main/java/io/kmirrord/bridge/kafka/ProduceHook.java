@@ -57,10 +57,14 @@ final class ProduceHook {
         if (!fences.anyFence() && !fences.anyHold() && fences.rpo().isEmpty()) {
             return null;
         }
-        Map<TopicIdPartition, Object> rest = new HashMap<>();
         Map<TopicIdPartition, PartitionResponse> refused = new HashMap<>();
         DelayedResponse delayed = new DelayedResponse(fences.rpo());
-        CollectionConverters.asJava(entries).forEach((partition, records) -> {
+        // Nearly every request passes whole, so its entries are neither wrapped nor copied before that is known.
+        scala.collection.Iterator<Tuple2<TopicIdPartition, Object>> unchecked = entries.iterator();
+        while (unchecked.hasNext()) {
+            Tuple2<TopicIdPartition, Object> entry = unchecked.next();
+            TopicIdPartition partition = entry._1();
+            Object records = entry._2();
             Uuid topicId = topicId(replicaManager, partition);
             Option<Partition> synchronous = fences.rpo().isSynchronous(topicId)
                     ? replicaManager.onlinePartition(partition.topicPartition())
@@ -69,9 +73,7 @@ final class ProduceHook {
                 delayed.add(partition, topicId, synchronous.get()::getLeaderEpoch);
             }
             PartitionResponse refusal = refusal(replicaManager, topicId, partition, records);
-            if (refusal == null) {
-                rest.put(partition, records);
-            } else {
+            if (refusal != null) {
                 refused.put(partition, refusal);
                 if (refusal.error == Errors.NOT_ENOUGH_REPLICAS) {
                     rejected.note(partition.topicPartition(), records);
@@ -79,10 +81,12 @@ final class ProduceHook {
                     rejected.acknowledged(partition.topicPartition(), records);
                 }
             }
-        });
+        }
         if (refused.isEmpty() && delayed.isEmpty()) {
             return null;
         }
+        Map<TopicIdPartition, Object> rest = new HashMap<>(CollectionConverters.asJava(entries));
+        rest.keySet().removeAll(refused.keySet());
         Function1<scala.collection.Map<TopicIdPartition, PartitionResponse>, BoxedUnit> merging = others -> {
             Map<TopicIdPartition, PartitionResponse> all = new HashMap<>(refused);
             all.putAll(CollectionConverters.asJava(others));
