@@ -43,6 +43,23 @@ public record Recorded(
         return state == StateName.STOPPING && job.equals(StoppingStep.AWAITING_OPEN.name());
     }
 
+    /**
+     * Returns the offset of the first client write after this stop; 0 if nothing is known. A start that was stopped before it
+     * changed the log left no mark of its own, and knows the position of the stop before.
+     */
+    public long openedAt() {
+        return mark < 0 && position != null && position.isKnown() ? position.lmo() + 1 : mark + 1;
+    }
+
+    /**
+     * Returns whether the other cluster had replicated this stop when it stopped at the given LME and LMO. Leader epochs order the
+     * stops of both clusters, which their clocks cannot. A log that has expired completely has no epoch, and its LMO decides: that
+     * is also its log start offset, so a stop of a later mirror of that log would open above it.
+     */
+    public boolean isReplicatedBy(int lme, long lmo) {
+        return lme >= stopEpoch || (lme < 0 && lmo > 0 && lmo >= openedAt());
+    }
+
     /** The same of a log that is not known to be a copy: it is prepared first. */
     Recorded ofLocalLog() {
         return new Recorded(

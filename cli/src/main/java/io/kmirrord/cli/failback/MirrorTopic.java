@@ -65,17 +65,14 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
     }
 
     /**
-     * Returns whether the other cluster has not replicated this stop in any partition. Leader epochs order the stops of both clusters, which
-     * their clocks cannot.
+     * Returns whether the other cluster has not replicated this stop in any partition.
      *
      * @param reverse the same topic in the other direction, null if it was never mirrored that way
      */
     boolean isUnseenBy(@Nullable MirrorTopic reverse) {
         return states().entrySet().stream().allMatch(stop -> {
             Position seen = reverse == null ? null : reverse.position(stop.getKey());
-            return seen == null
-                    || !seen.isKnown()
-                    || seen.lme() < stop.getValue().stopEpoch();
+            return seen == null || !seen.isKnown() || !stop.getValue().isReplicatedBy(seen.lme(), seen.lmo());
         });
     }
 

@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
@@ -77,33 +76,23 @@ record LocalRecords(
      * stopped to mirror from here, if that was after the last stop here; else where that stop left off; else 0.
      */
     static long from(@Nullable Recorded stopped, @Nullable SourcePosition source) {
-        long opened = stopped == null || stopped.state() != StateName.STOPPED ? 0 : openedAt(stopped);
-        return source instanceof SourcePosition.Known known && (opened == 0 || known.lme() >= stopEpoch(stopped))
-                ? known.lmo()
-                : opened;
-    }
-
-    /** A start that was stopped before it changed the log left no mark of its own, and knows the position of the stop before. */
-    private static long openedAt(Recorded stopped) {
-        Position position = stopped.position();
-        return stopped.mark() < 0 && position != null && position.isKnown() ? position.lmo() + 1 : stopped.mark() + 1;
+        if (stopped != null && isTakenOver(stopped, source)) {
+            return stopped.openedAt();
+        }
+        return source instanceof SourcePosition.Known known ? known.lmo() : 0;
     }
 
     /** Returns whether the destination took a partition over at a stop, and the source has not replicated that stop since. */
     static boolean isTakenOver(@Nullable Recorded stopped, @Nullable SourcePosition source) {
         return stopped != null
                 && stopped.state() == StateName.STOPPED
-                && openedAt(stopped) > 0
-                && !(source instanceof SourcePosition.Known known && known.lme() >= stopped.stopEpoch());
+                && stopped.openedAt() > 0
+                && !(source instanceof SourcePosition.Known known && stopped.isReplicatedBy(known.lme(), known.lmo()));
     }
 
     /** Returns whether the source said what it has from here; it may still mirror from here, or be unreadable. */
     static boolean isAnswer(@Nullable SourcePosition source) {
         return source instanceof SourcePosition.Known || source instanceof SourcePosition.Absent;
-    }
-
-    private static int stopEpoch(@Nullable Recorded stopped) {
-        return stopped == null ? -1 : stopped.stopEpoch();
     }
 
     /** Returns whether clients wrote to a topic what a start would cut. */

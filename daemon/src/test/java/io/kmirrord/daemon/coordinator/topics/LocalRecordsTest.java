@@ -274,4 +274,15 @@ final class LocalRecordsTest {
                 .as("and before it")
                 .isEqualTo(101);
     }
+
+    @Test
+    void theLmoOrdersTheStopOfAnExpiredLog() {
+        SourcePosition later = new SourcePosition.Known(-1, 300, 0);
+        assertThat(LocalRecords.from(stopped(100), later)).isEqualTo(300);
+        assertThat(LocalRecords.isTakenOver(stopped(100), later)).isFalse();
+
+        SourcePosition earlier = new SourcePosition.Known(-1, 100, 0);
+        assertThat(LocalRecords.from(stopped(100), earlier)).isEqualTo(101);
+        assertThat(LocalRecords.isTakenOver(stopped(100), earlier)).isTrue();
+    }
 }
