@@ -13,6 +13,9 @@ import java.util.Set;
 /** Replaces reported offsets with those of a survey of the source. Pure. */
 public final class LiveEvidence {
 
+    /** Reasons of discovery by which the destination does not have the mirror topic. */
+    private static final Set<String> ABSENT = Set.of("DELETED_AT_DESTINATION", "EXISTS_AT_DESTINATION", "NOT_CREATED");
+
     private LiveEvidence() {}
 
     /** Returns the evidence after a survey of the same topics. Offsets that the survey lacks stay as reported. */
@@ -29,15 +32,16 @@ public final class LiveEvidence {
         }
         List<Evidence.Unmirrored> unmirrored = new ArrayList<>();
         survey.topics().forEach((name, topic) -> {
-            // A stopped topic without partitions on the destination is neither in the evidence nor skipped.
-            if (stopped.contains(name) || (!mirrored.containsKey(name) && topic.skipped() == null)) {
+            boolean onlyOnSource = topic.matching() && (isRecreated(topic) || isAbsent(topic));
+            // A stopped topic that is excluded and has no partitions is neither in the evidence nor skipped.
+            if (stopped.contains(name) ? !onlyOnSource : !mirrored.containsKey(name) && topic.skipped() == null) {
                 return;
             }
             if (!mirrored.containsKey(name) && topic.partitions().isEmpty()) {
                 unmirrored.add(new Evidence.Unmirrored(name, SourceEnd.UNKNOWN));
             }
             topic.partitions().stream()
-                    .skip(isRecreated(topic) ? 0 : mirrored.getOrDefault(name, 0))
+                    .skip(isRecreated(topic) || stopped.contains(name) ? 0 : mirrored.getOrDefault(name, 0))
                     .map(one -> SourceEnd.live(one.logStart(), one.highWatermark(), survey.atMs()))
                     .forEach(source -> unmirrored.add(new Evidence.Unmirrored(name, source)));
         });
@@ -47,6 +51,13 @@ public final class LiveEvidence {
     private static boolean isRecreated(SourceSurvey.Topic topic) {
         Skipped skipped = topic.skipped();
         return skipped != null && skipped.reason().equals(SourceSurvey.SOURCE_TOPIC_RECREATED);
+    }
+
+    private static boolean isAbsent(SourceSurvey.Topic topic) {
+        Skipped skipped = topic.skipped();
+        return skipped != null
+                && ABSENT.contains(skipped.reason())
+                && topic.partitions().stream().allMatch(one -> one.destinationEnd() == SourceSurvey.UNKNOWN);
     }
 
     private static PartitionEvidence updated(PartitionEvidence partition, SourceSurvey survey) {
@@ -59,6 +70,11 @@ public final class LiveEvidence {
             return partition;
         }
         SourceSurvey.Partition live = topic.partitions().get(number);
+        if (isAbsent(topic)) {
+            // The reports describe a log that no longer exists.
+            return partition.with(
+                    SourceEnd.live(live.logStart(), live.highWatermark(), survey.atMs()), live.logStart());
+        }
         // A stop keeps what is appended above the high watermark, so the reported log end counts if it is higher.
         long end = Math.max(live.destinationEnd(), partition.local().end());
         if (live.highWatermark() < 0) {

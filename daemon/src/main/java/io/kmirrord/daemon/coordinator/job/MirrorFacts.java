@@ -116,6 +116,29 @@ public record MirrorFacts(
                 reports);
     }
 
+    /**
+     * Returns these facts without the stopped topics whose name the source has given to another topic, which is new to the mirror.
+     * A mirror that {@link #isOver} keeps them, or it could look like one that waits for its first topic.
+     */
+    public MirrorFacts withoutReplaced(SourceTopics source) {
+        if (isOver()) {
+            return this;
+        }
+        Map<String, DesiredTopic> present = new HashMap<>(own);
+        present.values().removeIf(topic -> topic.state() == Desired.STOPPED && source.hasReplaced(topic));
+        return new MirrorFacts(
+                mirror,
+                definition,
+                revision,
+                highestGeneration,
+                present,
+                withState,
+                elsewhere,
+                starts,
+                deletedAtSource,
+                reports);
+    }
+
     /** Returns whether it had topics and all of them were stopped: the next start begins anew. */
     public boolean isOver() {
         return !own.isEmpty()

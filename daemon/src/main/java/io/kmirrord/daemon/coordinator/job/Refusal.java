@@ -69,6 +69,10 @@ public record Refusal(Code code, String text, boolean untilDown) {
         NOT_CREATED,
         /** It had a state, and is gone at the destination. */
         DELETED_AT_DESTINATION,
+        /** The name of a mirror topic belongs to another topic on the source. */
+        SOURCE_TOPIC_RECREATED,
+        /** A new topic waits for a paused mirror. */
+        NOT_STARTED,
         PARTITIONS_NOT_ADDED,
         SOURCE_CONFIGS_UNREADABLE,
         DESTINATION_UNREADABLE,

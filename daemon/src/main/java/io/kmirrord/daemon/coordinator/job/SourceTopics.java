@@ -50,6 +50,12 @@ public record SourceTopics(
         return notAllowed.contains(topic) ? Refusal.Code.TOPIC_NOT_ALLOWED : Refusal.Code.NO_TOPIC;
     }
 
+    /** Returns whether the source has another topic under the name of a mirror's topic. */
+    public boolean hasReplaced(DesiredTopic own) {
+        SourceTopic topic = topics.get(own.topic());
+        return topic != null && own.topicId() != null && !topic.isMirroredAs(own.topicId(), clusterId);
+    }
+
     /** As {@link #mirroredAs}, for the topics that belong to a mirror. */
     public SourceTopics mirroredBy(Map<String, DesiredTopic> own) {
         return mirroredAs(own, DesiredTopic::topicId);

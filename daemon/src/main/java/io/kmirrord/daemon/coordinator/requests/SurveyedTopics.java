@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
+import io.kmirrord.daemon.coordinator.topics.TopicIdentity;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.LogRanges;
@@ -88,13 +90,14 @@ final class SurveyedTopics {
         return ids;
     }
 
-    SourceSurvey survey(Offsets offsets, LogRanges destination, long nowMs) {
+    SourceSurvey survey(Offsets offsets, DestinationAccess.Described described, LogRanges destination, long nowMs) {
         Map<String, SourceSurvey.Topic> topics = new HashMap<>();
-        names.forEach(name -> topics.put(name, topic(name, offsets, destination)));
+        names.forEach(name -> topics.put(name, topic(name, offsets, described, destination)));
         return new SourceSurvey(topics, nowMs);
     }
 
-    private SourceSurvey.Topic topic(String name, Offsets offsets, LogRanges destination) {
+    private SourceSurvey.Topic topic(
+            String name, Offsets offsets, DestinationAccess.Described described, LogRanges destination) {
         SourceTopic topic = source.topics().get(name);
         int count = topic == null ? 0 : topic.partitions().size();
         List<SourceSurvey.Partition> partitions = new ArrayList<>();
@@ -115,19 +118,25 @@ final class SurveyedTopics {
             }
         }
         return new SourceSurvey.Topic(
-                topic == null ? null : topic.id(), scope.means(name), partitions, skipped(name, topic), unread);
+                topic == null ? null : topic.id(),
+                scope.means(name),
+                partitions,
+                skipped(name, topic, described),
+                unread);
     }
 
-    private @Nullable Skipped skipped(String name, @Nullable SourceTopic topic) {
+    private @Nullable Skipped skipped(String name, @Nullable SourceTopic topic, DestinationAccess.Described described) {
         DesiredTopic own = facts.own().get(name);
-        if (own != null && topic != null && own.topicId() != null && !topic.id().equals(own.topicId())) {
-            return skipped(
-                    name,
-                    SourceSurvey.SOURCE_TOPIC_RECREATED,
-                    "was deleted and recreated on the source, and the new topic is not replicated");
+        if (own != null && source.hasReplaced(own)) {
+            return skipped(name, TopicIdentity.recreated(own));
         }
         if (skipped.containsKey(name)) {
             return skipped.get(name);
+        }
+        // Discovery may not have completed, and does not run once every topic is stopped.
+        Refusal changed = own == null ? null : TopicIdentity.check(facts, own, scope.means(name), source, described);
+        if (changed != null) {
+            return skipped(name, changed);
         }
         if (topic == null) {
             Refusal.Code code =
@@ -154,5 +163,9 @@ final class SurveyedTopics {
 
     private static Skipped skipped(String name, String reason, String predicate) {
         return new Skipped("topic", name, reason, "topic '" + name + "' " + predicate);
+    }
+
+    private static Skipped skipped(String name, Refusal why) {
+        return new Skipped("topic", name, why.code().name(), why.text());
     }
 }

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.NameConflicts;
@@ -78,7 +79,12 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
             throw new RejectedException("BAD_PATTERN", String.valueOf(e.getMessage()));
         }
         SurveyedTopics.Offsets offsets = ofSource(() -> sourceOffsets(topics.readable()), endNs);
-        return new Surveyed(topics.survey(offsets, destinationOffsets(topics.mirrored()), calls.nowMs()), facts);
+        Map<String, UUID> mirrored = topics.mirrored();
+        DestinationAccess.Described described = await(
+                "cannot describe the destination's topics",
+                () -> calls.parts().destination().describe(mirrored.keySet()));
+        return new Surveyed(
+                topics.survey(offsets, described, destinationOffsets(mirrored, described), calls.nowMs()), facts);
     }
 
     /** Returns null if discovery fails or does not complete in time. */
@@ -119,13 +125,9 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
     }
 
     /** A destination topic with another id is not the mirror topic, so its offsets say nothing. */
-    private LogRanges destinationOffsets(Map<String, UUID> mirrored) {
+    private LogRanges destinationOffsets(Map<String, UUID> mirrored, DestinationAccess.Described described) {
         Set<TopicPartition> partitions = new HashSet<>();
-        await(
-                        "cannot describe the destination's topics",
-                        () -> calls.parts().destination().topics(mirrored.keySet()))
-                .values()
-                .stream()
+        described.topics().values().stream()
                 .filter(topic -> topic.id().equals(mirrored.get(topic.name())))
                 .forEach(topic -> topic.partitions().stream()
                         .filter(partition -> partition.leader() >= 0)

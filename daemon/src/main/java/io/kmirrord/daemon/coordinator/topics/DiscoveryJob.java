@@ -135,8 +135,9 @@ public final class DiscoveryJob {
                 && facts.own().values().stream().allMatch(own -> own.desired().state() == Desired.STOPPED);
     }
 
-    private Found follow(MirrorFacts facts) {
-        SourceTopics source = askSource(facts).mirroredBy(facts.own());
+    private Found follow(MirrorFacts stored) {
+        SourceTopics source = askSource(stored).mirroredBy(stored.own());
+        MirrorFacts facts = stored.withoutReplaced(source);
         StartScope scope;
         MirrorSettings settings;
         try {

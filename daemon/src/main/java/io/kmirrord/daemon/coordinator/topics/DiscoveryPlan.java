@@ -59,30 +59,28 @@ record DiscoveryPlan(
         facts.own().forEach((name, own) -> {
             SourceTopic topic = source.topics().get(name);
             DestinationAccess.Topic there = destination.get(name);
-            if (own.desired().state() == Desired.STOPPED || unreadable.contains(name)) {
+            Refusal changed = TopicIdentity.check(facts, own, scope.means(name), source, described);
+            if (changed != null) {
+                refused.put(name, changed);
+            } else if (own.state() == Desired.STOPPED || unreadable.contains(name)) {
                 return;
-            }
-            boolean lived = own.topicId() != null && facts.withState().contains(own.topicId());
-            // Another topic of that name at the source is for the partitions to report; nothing is made from it.
-            boolean same = topic != null && topic.id().equals(own.topicId());
-            if (there != null && !there.id().equals(own.topicId())) {
-                refused.put(name, anotherTopic(name));
-            } else if (there == null && lived) {
-                refused.put(name, deletedHere(name));
             } else if (topic == null && stops(facts, settings, source, own, there)) {
                 stop.add(own);
             } else if (topic == null
                     && own.desired().state() == Desired.MIRRORING
                     && !source.unavailable().containsKey(name)) {
                 refused.put(name, notListed(name));
-            } else if (topic == null || !same) {
+            } else if (topic == null || !topic.id().equals(own.topicId())) {
                 return;
             } else if (there == null && topic.highestEpoch() >= 0) {
                 create.add(topic);
             } else if (there != null
-                    && own.desired().state() == Desired.MIRRORING
                     && topic.partitions().size() > there.partitions().size()) {
-                grow.put(name, topic.partitions().size());
+                if (own.state() == Desired.MIRRORING) {
+                    grow.put(name, topic.partitions().size());
+                } else {
+                    refused.put(name, narrower(topic, there));
+                }
             }
         });
         scope.missing(source).forEach((name, refusal) -> {
@@ -90,7 +88,8 @@ record DiscoveryPlan(
                 refused.put(name, refusal);
             }
         });
-        if (mirrors(facts)) {
+        boolean mirrors = mirrors(facts);
+        if (!facts.isOver()) {
             for (SourceTopic topic : scope.topics(source)) {
                 if (facts.own().containsKey(topic.name()) || unreadable.contains(topic.name())) {
                     continue;
@@ -101,8 +100,10 @@ record DiscoveryPlan(
                     refused.put(topic.name(), refusal);
                 } else if (there != null) {
                     refused.put(topic.name(), existsHere(topic.name()));
-                } else {
+                } else if (mirrors) {
                     start.add(topic);
+                } else {
+                    refused.put(topic.name(), paused(facts.mirror(), topic.name()));
                 }
             }
         }
@@ -150,21 +151,19 @@ record DiscoveryPlan(
                         + " it; grant that permission, or stop the topic");
     }
 
-    /** It is never created again (hazards.md#manual-changes). */
-    private static Refusal deletedHere(String topic) {
+    private static Refusal paused(String mirror, String topic) {
         return new Refusal(
-                Refusal.Code.DELETED_AT_DESTINATION,
+                Refusal.Code.NOT_STARTED,
                 "topic '" + topic
-                        + "' was deleted on the destination and is not recreated automatically; stop it, then start it"
-                        + " to replicate it from scratch");
+                        + "' is new on the source, and does not start while the mirror is paused; run mirrorctl resume "
+                        + mirror + ", or exclude it");
     }
 
-    private static Refusal anotherTopic(String topic) {
+    private static Refusal narrower(SourceTopic topic, DestinationAccess.Topic there) {
         return new Refusal(
-                Refusal.Code.EXISTS_AT_DESTINATION,
-                "topic '" + topic
-                        + "' was deleted on the destination, and another topic now has its name; stop it in this mirror. "
-                        + TopicCheck.replacement(topic));
+                Refusal.Code.PARTITIONS_NOT_ADDED,
+                "topic '" + topic.name() + "' has " + topic.partitions().size() + " partitions on the source and "
+                        + there.partitions().size() + " on the destination, because it is paused; resume it");
     }
 
     /** Mirroring over local data is for an operator to ask for. */

@@ -371,7 +371,7 @@ public final class StartJob {
             if (!omitted.contains(topic.name())) {
                 Map<Integer, Long> starts = created.contains(topic.name())
                         ? chosen.getOrDefault(topic.name(), Map.of())
-                        : keptStarts(start.facts().own().get(topic.name()));
+                        : keptStarts(start.facts().own().get(topic.name()), topic);
                 records.add(TopicWrites.desired(
                         calls.mirror(), topic, operation, start.request(), consent.local(), starts, now));
             }
@@ -392,7 +392,9 @@ public final class StartJob {
     }
 
     /** A copy that goes on began where it was let begin. */
-    private static Map<Integer, Long> keptStarts(@Nullable DesiredTopic before) {
-        return before == null ? Map.of() : before.desired().chosenStarts();
+    private static Map<Integer, Long> keptStarts(@Nullable DesiredTopic before, SourceTopic topic) {
+        return before == null || !topic.id().equals(before.topicId())
+                ? Map.of()
+                : before.desired().chosenStarts();
     }
 }

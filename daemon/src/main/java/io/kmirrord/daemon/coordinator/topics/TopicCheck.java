@@ -43,13 +43,9 @@ final class TopicCheck {
                             + ": they are different topics, and the source topic is not replicated. "
                             + replacement(topic.name()));
         }
-        if (there != null && there.partitions().size() > topic.partitions().size()) {
-            return new Refusal(
-                    Refusal.Code.MORE_PARTITIONS_AT_DESTINATION,
-                    name + " has " + there.partitions().size() + " partitions on the destination and "
-                            + topic.partitions().size()
-                            + " on the source; partitions cannot be removed: add them on the source, or recreate the topic"
-                            + " on the destination if its records are not needed");
+        Refusal wider = there == null ? null : wider(topic, there);
+        if (wider != null) {
+            return wider;
         }
         if (topic.highestEpoch() < 0) {
             return new Refusal(
@@ -64,6 +60,19 @@ final class TopicCheck {
                             + (EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY));
         }
         return null;
+    }
+
+    /** Returns null unless the destination's topic has more partitions than the source's. */
+    static @Nullable Refusal wider(SourceTopic topic, DestinationAccess.Topic there) {
+        if (there.partitions().size() <= topic.partitions().size()) {
+            return null;
+        }
+        return new Refusal(
+                Refusal.Code.MORE_PARTITIONS_AT_DESTINATION,
+                "topic '" + topic.name() + "' has " + there.partitions().size() + " partitions on the destination and "
+                        + topic.partitions().size()
+                        + " on the source; partitions cannot be removed: add them on the source, or recreate the topic"
+                        + " on the destination if its records are not needed");
     }
 
     /** Returns the remedy for another topic of the same name. A deletion alone does not help while a client recreates it. */

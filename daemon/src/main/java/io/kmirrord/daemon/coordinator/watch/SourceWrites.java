@@ -4,23 +4,30 @@ package io.kmirrord.daemon.coordinator.watch;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.coordinator.topics.StartScope;
+import io.kmirrord.daemon.coordinator.topics.TopicIdentity;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -46,13 +53,17 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
      * @param clusterId of the source, empty if it never answered
      * @param ends first offsets that were not copied, by partition, by the time from which on records count
      * @param topics ids by name
-     * @param stopEpochs by topic
+     * @param stops states of the partitions
+     * @param desired of the same topics
+     * @param ended the definition if every topic is stopped, so that discovery reports nothing
      */
     record Facts(
             String clusterId,
             Map<Long, Map<TopicPartition, Long>> ends,
             Map<String, UUID> topics,
-            Map<String, Integer> stopEpochs) {}
+            Map<TopicPartition, Recorded> stops,
+            List<DesiredTopic> desired,
+            Optional<RecordValue.Mirror> ended) {}
 
     @Override
     public Facts read(StateView view) {
@@ -62,7 +73,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
         Set<String> drilled = view.drilled(calls.mirror());
         Map<Long, Map<TopicPartition, Long>> ends = new HashMap<>();
         Map<String, UUID> topics = new HashMap<>();
-        Map<String, Integer> stopEpochs = new HashMap<>();
+        Map<TopicPartition, Recorded> stops = new HashMap<>();
         PresentStates.recorded(view, calls.mirror(), desiredStates).forEach((partition, recorded) -> {
             DesiredTopic desired = drilled.contains(partition.topic()) ? null : desiredStates.get(partition.topic());
             UUID id = desired == null ? null : desired.topicId();
@@ -74,12 +85,21 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
             ends.computeIfAbsent(desired.atMs() + MARGIN.toMillis(), time -> new HashMap<>())
                     .put(partition, end);
             topics.put(partition.topic(), id);
-            stopEpochs.put(partition.topic(), recorded.stopEpoch());
+            stops.put(partition, recorded);
         });
         String clusterId = view.mirror(calls.mirror())
                 .map(RecordValue.Mirror::sourceClusterId)
                 .orElse("");
-        return new Facts(clusterId, ends, topics, stopEpochs);
+        boolean ended = desiredStates.values().stream().allMatch(topic -> topic.state() == Desired.STOPPED);
+        return new Facts(
+                clusterId,
+                ends,
+                topics,
+                stops,
+                desiredStates.values().stream()
+                        .filter(topic -> topics.containsKey(topic.topic()))
+                        .toList(),
+                view.mirror(calls.mirror()).filter(definition -> ended));
     }
 
     private static long end(Recorded recorded) {
@@ -97,7 +117,37 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
             // As where clients and the mirror use one name, which leads to this cluster by now.
             return List.of();
         }
+        SourceTopics listed = SourceTopics.of(calls.source().allTopics());
+        List<DesiredTopic> replaced =
+                facts.desired().stream().filter(listed::hasReplaced).toList();
         Map<String, Set<Integer>> written = written(source, facts);
+        replaced.forEach(topic -> written.remove(topic.topic()));
+        List<Skipped> found = new ArrayList<>(unreplicated(facts, written));
+        facts.ended().ifPresent(definition -> found.addAll(recreated(definition, replaced, listed)));
+        return found;
+    }
+
+    /** A new topic that the destination has too came from the destination, after a failback. */
+    private List<Skipped> recreated(RecordValue.Mirror definition, List<DesiredTopic> replaced, SourceTopics source) {
+        if (replaced.isEmpty()) {
+            return List.of();
+        }
+        StartScope scope = StartScope.of(definition);
+        Map<UUID, String> existing = await(calls.parts().destination()::topicNames);
+        return replaced.stream()
+                .filter(topic -> scope.means(topic.topic()))
+                .filter(topic -> !existing.containsKey(
+                        Objects.requireNonNull(source.topics().get(topic.topic()))
+                                .id()))
+                .map(topic -> new Skipped(
+                        "topic",
+                        topic.topic(),
+                        SourceSurvey.SOURCE_TOPIC_RECREATED,
+                        TopicIdentity.recreated(topic).text()))
+                .toList();
+    }
+
+    private List<Skipped> unreplicated(Facts facts, Map<String, Set<Integer>> written) {
         if (written.isEmpty()) {
             return List.of();
         }
@@ -120,7 +170,8 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
         SourcePosition position = await(() -> calls.parts().source().position(id, topic));
         return position instanceof SourcePosition.ReverseNotStopped
                 || (position instanceof SourcePosition.Known known
-                        && known.lme() >= facts.stopEpochs().getOrDefault(topic, 0));
+                        && Objects.requireNonNull(facts.stops().get(new TopicPartition(topic, partition)))
+                                .isReplicatedBy(known.lme(), known.lmo()));
     }
 
     /** Partitions with younger records than the stop, by topic. */

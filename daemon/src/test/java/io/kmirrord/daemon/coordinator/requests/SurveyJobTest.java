@@ -7,6 +7,11 @@ import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.fake.FakeGroups;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Assessment;
+import io.kmirrord.statemachine.assessment.Evidence;
+import io.kmirrord.statemachine.assessment.LiveEvidence;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.survey.SourceSurvey;
@@ -26,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Surveys of a mirror with the topic {@code a}. Regular discovery runs too rarely to matter. */
 final class SurveyJobTest {
@@ -129,5 +136,37 @@ final class SurveyJobTest {
     void anUnreachableSourceIsReported() {
         site.source.fail(new org.apache.kafka.common.errors.TimeoutException("no response"));
         assertThat(request().details()).containsEntry("code", "UNREACHABLE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MIRRORING,deleted",
+        "PAUSED,replaced",
+        "STOPPED,deleted",
+        "STOPPED,replaced",
+        "STOPPED,recreated",
+        "PAUSED,recreated"
+    })
+    void allRecordsOfATopicThatTheDestinationLacksAreCounted(Desired desired, String change) {
+        site.states.desired("m", "a", A, 7, 1, desired);
+        switch (change) {
+            case "deleted" -> site.destination.delete("a");
+            case "replaced" -> site.destination.topic("a", B, 1);
+            default -> site.source.topic("a", B, 0);
+        }
+        PartitionEvidence caughtUp = new PartitionEvidence(
+                "a",
+                0,
+                desired,
+                null,
+                SourceEnd.live(10, 100, 0),
+                PartitionEvidence.Local.withoutReplicas(100, 0),
+                0,
+                false);
+        Evidence reported = new Evidence(List.of(caughtUp), Map.of(), null, List.of(), new Evidence.NotListed("so"));
+
+        Evidence live = LiveEvidence.of(reported, new SourceSurvey(survey(), 0));
+
+        assertThat(Assessment.of(live, 0).loss().lowerBound()).isEqualTo(90);
     }
 }

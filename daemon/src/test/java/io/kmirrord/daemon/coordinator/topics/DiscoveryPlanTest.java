@@ -25,6 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class DiscoveryPlanTest {
     private static final UUID A = new UUID(1, 1);
@@ -44,7 +46,7 @@ final class DiscoveryPlanTest {
     }
 
     private DiscoveryPlan plan() {
-        MirrorFacts facts = states.facts("m");
+        MirrorFacts facts = states.facts("m").withoutReplaced(SourceTopics.of(source.listing()));
         return DiscoveryPlan.of(
                 facts,
                 MirrorSettings.usable(facts.definition().config()).orElseThrow(),
@@ -95,6 +97,7 @@ final class DiscoveryPlanTest {
     @Test
     void whatWasOnceDesiredOrIsThereIsNotStartedAgain() {
         source.topic("b", B, 1);
+        destination.topic("b", B, 1);
         states.desired("m", "b", B, 3, 1, Desired.STOPPED);
         assertThat(plan().start()).isEmpty();
         source.topic("no-b", new UUID(1, 3), 1);
@@ -201,5 +204,63 @@ final class DiscoveryPlanTest {
         source.topic("a", A, 3, 7, 0);
         states.desired("m", "a", A, 4, 1, Desired.PAUSED);
         assertThat(plan().grow()).isEmpty();
+    }
+
+    private void assertReported(String name, Refusal.Code code) {
+        assertThat(plan().refused().get(name)).extracting(Refusal::code).isEqualTo(code);
+        assertThat(plan().start()).isEmpty();
+    }
+
+    @Test
+    void theNameOfAStoppedTopicCanBeReused() {
+        UUID old = new UUID(9, 9);
+        states.desired("m", "b", old, 3, 1, Desired.STOPPED);
+        destination.topic("b", old, 1);
+        source.topic("b", B, 1);
+        assertReported("b", Refusal.Code.EXISTS_AT_DESTINATION);
+
+        destination.delete("b");
+        assertThat(plan().start()).extracting(SourceTopic::id).containsExactly(B);
+
+        states.desired("m", "a", A, 4, 1, Desired.PAUSED);
+        assertReported("b", Refusal.Code.NOT_STARTED);
+
+        states.desired("m", "a", A, 4, 2, Desired.STOPPED);
+        source.topic("a", new UUID(8, 8), 1);
+        assertReported("b", Refusal.Code.SOURCE_TOPIC_RECREATED);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MIRRORING", "PAUSED"})
+    void changesByOtherToolsAreReportedByName(Desired desired) {
+        states.desired("m", "a", A, 4, 1, desired);
+        states.state("m", "a", A, 0, 4, StateName.MIRRORING);
+        destination.topic("a", A, 4);
+        assertReported("a", Refusal.Code.MORE_PARTITIONS_AT_DESTINATION);
+        destination.delete("a");
+        assertReported("a", Refusal.Code.DELETED_AT_DESTINATION);
+        destination.topic("a", B, 2);
+        assertReported("a", Refusal.Code.EXISTS_AT_DESTINATION);
+        destination.topic("a", A, 2);
+        source.topic("a", B, 0, 0);
+        assertReported("a", Refusal.Code.SOURCE_TOPIC_RECREATED);
+    }
+
+    @Test
+    void thePartitionsThatAPausedTopicLacksAreReported() {
+        states.desired("m", "a", A, 4, 1, Desired.PAUSED);
+        source.topic("a", A, 3, 7, 0);
+        assertReported("a", Refusal.Code.PARTITIONS_NOT_ADDED);
+    }
+
+    /** On a source without topic ids, a reused name looks like this too. */
+    @Test
+    void aStoppedTopicThatOnlyTheSourceHasIsReportedUntilItIsExcluded() {
+        states.desired("m", "b", B, 3, 1, Desired.STOPPED);
+        assertThat(plan().refused()).isEmpty();
+        source.topic("b", B, 1);
+        assertReported("b", Refusal.Code.DELETED_AT_DESTINATION);
+        states.mirror("m", "source", List.of(".*"), List.of("b"));
+        assertThat(plan().refused()).isEmpty();
     }
 }

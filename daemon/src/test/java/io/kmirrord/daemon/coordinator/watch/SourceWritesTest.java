@@ -122,4 +122,19 @@ final class SourceWritesTest {
         site.source.admin().clusterId("here");
         awaitQuiet("the address leads elsewhere");
     }
+
+    @Test
+    void aReusedNameIsReportedUnlessTheNewTopicIsTheDestinations() {
+        UUID other = new UUID(2, 2);
+        site.source.topic("written", other, 0);
+        coordinate();
+        assertThat(Poll.until(SOON, () -> !reported().isEmpty())).isTrue();
+        assertThat(reported()).extracting(Skipped::reason).containsExactly("SOURCE_TOPIC_RECREATED");
+        assertThat(site.destination.partitions("written"))
+                .as("a stopped mirror starts nothing")
+                .isZero();
+
+        site.destination.topic("written", other, 1);
+        awaitQuiet("failed back");
+    }
 }
