@@ -42,6 +42,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "17"
+      - run: sudo apt-get -qq update && sudo apt-get -qqy install --no-install-recommends rpm
       - run: deploy/package
       - uses: docker/setup-qemu-action@v3
         with:

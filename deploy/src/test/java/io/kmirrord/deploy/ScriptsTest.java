@@ -16,6 +16,7 @@ final class ScriptsTest {
     private static final List<Path> PLACES = List.of(
             Path.of("bin"),
             Path.of("deb"),
+            Path.of("rpm"),
             Path.of("kubernetes"),
             Path.of("src", "test"),
             Path.of("..", "docker"),
