@@ -8,9 +8,12 @@ import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.mirror.BridgeJar;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +44,10 @@ final class OfflineCheckIT {
         copyJars(version);
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).as(run.toString()).isZero();
-        assertThat(run.out()).contains("broker:  " + version).contains("linked:  yes");
+        assertThat(run.out())
+                .contains("broker:  " + version)
+                .contains("linked:  yes")
+                .doesNotContain("untested");
         assertThat(run.out().contains("warning: KAFKA-20979"))
                 .as("releases that lose records")
                 .isEqualTo(!version.equals("4.4.0"));
@@ -54,6 +60,42 @@ final class OfflineCheckIT {
         ToolRun run = check("check", libs.toString());
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out()).contains("3.9.2").contains("4.1, 4.2, 4.3, 4.4").contains("Do not upgrade");
+    }
+
+    @Test
+    void theLinkCheckDecidesAboutAVendorBuildWhoseLineIsNamed() throws Exception {
+        copyJars("4.1.2");
+        // The first jar by name supplies the version.
+        try (FileSystem jar = FileSystems.newFileSystem(libs.resolve("0-vendor.jar"), Map.of("create", "true"))) {
+            Files.writeString(
+                    Files.createDirectory(jar.getPath("kafka")).resolve("kafka-version.properties"),
+                    "version=8.1.0-ccs");
+        }
+        ToolRun unnamed = check("check", libs.toString());
+        assertThat(unnamed.exitCode()).isEqualTo(1);
+        assertThat(unnamed.out()).contains("8.1.0-ccs has no adapter", "-Dkmirrord.bridge.adapter=LINE");
+
+        ToolRun named = checkAs("4.1");
+        assertThat(named.exitCode()).as(named.toString()).isZero();
+        assertThat(named.out())
+                .contains("broker:  8.1.0-ccs", "adapter: 4.1", "untested", "KAFKA-20979", "linked:  yes");
+
+        ToolRun wrong = checkAs("4.4");
+        assertThat(wrong.exitCode()).isEqualTo(1);
+        assertThat(wrong.out()).contains("adapter: 4.4", "linked:  no", "no such");
+
+        ToolRun unknown = checkAs("8.1");
+        assertThat(unknown.exitCode()).isEqualTo(1);
+        assertThat(unknown.out()).contains("adapter set to '8.1'", "4.1, 4.2, 4.3, 4.4");
+    }
+
+    private ToolRun checkAs(String line) throws Exception {
+        return ToolRun.main(
+                List.of(BridgeJar.find()),
+                "-Dkmirrord.bridge.adapter=" + line,
+                "io.kmirrord.bridge.agent.CheckMain",
+                "check",
+                libs.toString());
     }
 
     @Test

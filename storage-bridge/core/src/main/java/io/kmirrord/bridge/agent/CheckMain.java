@@ -56,7 +56,8 @@ public final class CheckMain {
     }
 
     private static void usage(PrintStream err) {
-        err.println("usage: java -jar storage-bridge.jar check LIBS_DIR");
+        err.println("usage: java [-D" + Adapter.PROPERTY + "=LINE] -jar storage-bridge.jar check LIBS_DIR");
+        err.println("  LINE      for a vendor build, the Apache Kafka version that it is based on: " + Adapter.known());
         err.println("  LIBS_DIR  directory of the broker's jars, such as /opt/kafka/libs");
         err.println("Reports whether this storage bridge supports that broker. Exit code 0: yes, 1: no, 2: usage"
                 + " error.");
@@ -83,12 +84,13 @@ public final class CheckMain {
     }
 
     private static int print(ClassBytes broker, PrintStream out) throws IOException {
-        LinkReport report = OwnClasses.check(broker, "");
+        LinkReport report = OwnClasses.check(broker);
         out.println("bridge:  " + BridgeVersion.CURRENT + ", broker lines " + Adapter.known());
         out.println("broker:  " + report.brokerVersion());
         Adapter adapter = report.adapter();
         out.println("adapter: " + (adapter == null ? "none" : adapter.line()));
-        KnownFaults.of(report.brokerVersion()).forEach(fault -> out.println("warning: " + fault));
+        report.overrideWarning().ifPresent(warning -> out.println("warning: " + warning));
+        KnownFaults.of(report).forEach(fault -> out.println("warning: " + fault));
         ReservedName.warning(broker).ifPresent(warning -> out.println("warning: " + warning));
         if (report.linked()) {
             out.println("linked:  yes, " + report.checked() + " classes and members checked");

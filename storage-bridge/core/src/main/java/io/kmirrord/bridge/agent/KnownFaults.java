@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.agent;
 
+import io.kmirrord.bridge.link.LinkReport;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Faults of broker releases by which records are lost, for whoever chooses a release. */
@@ -14,6 +17,9 @@ enum KnownFaults {
                     + " segments that retention would keep. Upgrade to 4.4.0 or later; mirrorctl describe lists"
                     + " mirror partitions that lost records this way");
 
+    /** A vendor's suffix would sort its build before or after the release that it is based on. */
+    private static final Pattern WITHOUT_SUFFIX = Pattern.compile("[0-9]+(\\.[0-9]+){1,2}");
+
     private final String first;
     private final String last;
     private final String text;
@@ -24,16 +30,26 @@ enum KnownFaults {
         this.text = text;
     }
 
+    /** Returns those of a broker. A vendor's own version does not tell its fixes, so its line's first release counts. */
+    static List<String> of(LinkReport broker) {
+        return broker.override()
+                .map(adapter -> of(adapter.line() + ".0").stream()
+                        .map(fault -> "unless the vendor has fixed it, " + fault)
+                        .toList())
+                .orElseGet(() -> of(broker.brokerVersion()));
+    }
+
     /**
      * Returns those of a release, a sentence or two each.
      *
      * @param release such as {@code 4.3.1}; one that is no version has none
      */
     static List<String> of(String release) {
-        if (!release.matches("[0-9]+(\\.[0-9]+)+.*")) {
+        Matcher numbers = WITHOUT_SUFFIX.matcher(release);
+        if (!numbers.lookingAt()) {
             return List.of();
         }
-        Version version = Version.parse(release);
+        Version version = Version.parse(numbers.group());
         return Stream.of(values())
                 .filter(fault -> version.compareTo(Version.parse(fault.first)) >= 0
                         && version.compareTo(Version.parse(fault.last)) <= 0)

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.agent;
 
 import io.kmirrord.bridge.kafka.ReflectiveMembers;
+import io.kmirrord.bridge.link.Adapter;
 import io.kmirrord.bridge.link.ClassBytes;
 import io.kmirrord.bridge.link.DeclaredMember;
 import io.kmirrord.bridge.link.LinkCheck;
@@ -22,12 +23,12 @@ final class OwnClasses {
 
     private OwnClasses() {}
 
-    /** Makes the link check of the bridge in this jar; {@code forced} as {@link LinkCheck#run} takes it. */
-    static LinkReport check(ClassBytes broker, String forced) throws IOException {
+    /** Makes the link check of the bridge in this jar, with the adapter of {@link Adapter#PROPERTY} if it is set. */
+    static LinkReport check(ClassBytes broker) throws IOException {
         List<DeclaredMember> declared = new ArrayList<>(ReflectiveMembers.ALL);
         HookPoint.ALL.forEach(point -> declared.add(point.member()));
         return new LinkCheck(ClassBytes.ofLoader(OwnClasses.class.getClassLoader()), inJar())
-                .run(broker, forced, declared);
+                .run(broker, System.getProperty(Adapter.PROPERTY, ""), declared);
     }
 
     /** Returns the internal names of all classes in the jar that this class came from. */

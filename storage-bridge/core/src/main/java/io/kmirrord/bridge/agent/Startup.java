@@ -19,14 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts the bridge in a JVM that is about to become a node: link check first, then hooks, all or none. Stateless. */
 final class Startup {
-    /** For tests: name of a broker line to take instead of the broker's own, or {@code off}. */
-    static final String ADAPTER_PROPERTY = "kmirrord.bridge.adapter";
-
     private Startup() {}
 
     static void run(String argument, Instrumentation instrumentation, @Nullable ClassLoader loader)
             throws IOException, ReflectiveOperationException {
-        LinkReport report = OwnClasses.check(ClassBytes.ofLoader(loader), System.getProperty(ADAPTER_PROPERTY, ""));
+        LinkReport report = OwnClasses.check(ClassBytes.ofLoader(loader));
+        report.overrideWarning().ifPresent(warning -> BridgeLog.LOG.warn(warning));
         Installation installation = new Installation(report);
         if (report.linked()) {
             HookWeaver.install(instrumentation, HookPoint.ALL, installation);

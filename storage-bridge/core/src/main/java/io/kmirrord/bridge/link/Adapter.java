@@ -15,6 +15,9 @@ public enum Adapter {
     LINE_4_3("4.3", "43"),
     LINE_4_4("4.4", "44");
 
+    /** System property that names the line of a vendor build with its own version numbers, or {@code off} for none. */
+    public static final String PROPERTY = "kmirrord.bridge.adapter";
+
     private static final String VERSION_RESOURCE = "kafka/kafka-version.properties";
 
     private final String line;

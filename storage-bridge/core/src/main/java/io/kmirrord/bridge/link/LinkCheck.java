@@ -40,7 +40,9 @@ public final class LinkCheck {
         Optional<Adapter> adapter = Adapter.ofVersion(forced.isEmpty() ? version : forced);
         if (adapter.isEmpty()) {
             String problem = "broker version " + version + " has no adapter; supported lines: " + Adapter.known()
-                    + (forced.isEmpty() ? "" : " (adapter set to '" + forced + "')");
+                    + (forced.isEmpty()
+                            ? ". For a vendor build of one of them, add the JVM option -D" + Adapter.PROPERTY + "=LINE"
+                            : " (adapter set to '" + forced + "')");
             return new LinkReport(version, null, 0, List.of(problem));
         }
         Set<Reference> references = references(adapter.get());

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.link;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,5 +21,20 @@ public record LinkReport(String brokerVersion, @Nullable Adapter adapter, int ch
 
     public boolean linked() {
         return adapter != null && problems.isEmpty();
+    }
+
+    /** Returns the adapter if {@link Adapter#PROPERTY} chose it and the broker's version would not have. */
+    public Optional<Adapter> override() {
+        Optional<Adapter> chosen = Optional.ofNullable(adapter);
+        return chosen.equals(Adapter.ofVersion(brokerVersion)) ? Optional.empty() : chosen;
+    }
+
+    /** Returns what an operator should know about an {@link #override}. */
+    public Optional<String> overrideWarning() {
+        return override()
+                .map(chosen -> "broker " + brokerVersion + " is treated as Apache Kafka " + chosen.line()
+                        + " because of -D" + Adapter.PROPERTY
+                        + ". This combination is untested: the link check compares"
+                        + " signatures, not behavior");
     }
 }
