@@ -21,9 +21,6 @@ import org.junit.jupiter.api.Test;
  */
 final class EffectListsTest {
     private static final Path GOLDEN = Path.of("src/test/resources/io/kmirrord/statemachine/effects.md");
-    private static final Path DOCUMENT = Path.of("../docs/development/statemachine.md");
-    private static final String BEGIN = "<!-- effects: generated -->\n";
-    private static final String END = "<!-- end of effects -->\n";
 
     /** Every list of a step, cut where it passes from one state to the next. */
     private static List<List<EffectName>> lists() {
@@ -62,19 +59,10 @@ final class EffectListsTest {
         String rendered = render();
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(GOLDEN, rendered);
-            String document = Files.readString(DOCUMENT);
-            int from = document.indexOf(BEGIN) + BEGIN.length();
-            Files.writeString(
-                    DOCUMENT, document.substring(0, from) + rendered + document.substring(document.indexOf(END)));
         }
         assertThat(rendered)
                 .as("run with -Dgolden.update=true after a wanted change")
                 .isEqualTo(Files.readString(GOLDEN));
-    }
-
-    @Test
-    void theDocumentShowsTheGoldenFile() throws IOException {
-        assertThat(Files.readString(DOCUMENT)).contains(BEGIN + Files.readString(GOLDEN) + END);
     }
 
     @Test

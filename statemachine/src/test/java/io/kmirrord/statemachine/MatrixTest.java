@@ -14,10 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Every state against every event, by trying; the result is a golden file and a part of the documentation. */
+/** Every state against every event, by trying; the result is a golden file. */
 final class MatrixTest {
     private static final Path GOLDEN = Path.of("src/test/resources/io/kmirrord/statemachine/matrix.md");
-    private static final Path DOCUMENT = Path.of("../docs/development/statemachine.md");
 
     /** Cell texts by state and event. */
     private static Map<StateName, Map<String, Set<String>>> matrix() {
@@ -68,17 +67,10 @@ final class MatrixTest {
         if (Boolean.getBoolean("golden.update")) {
             Files.createDirectories(GOLDEN.getParent());
             Files.writeString(GOLDEN, rendered);
-            String document = Files.readString(DOCUMENT);
-            Files.writeString(DOCUMENT, document.substring(0, document.indexOf("### ")) + rendered);
         }
         assertThat(rendered)
                 .as("run with -Dgolden.update=true after a wanted change")
                 .isEqualTo(Files.readString(GOLDEN));
-    }
-
-    @Test
-    void theDocumentShowsTheGoldenFile() throws IOException {
-        assertThat(Files.readString(DOCUMENT)).contains(Files.readString(GOLDEN));
     }
 
     @Test

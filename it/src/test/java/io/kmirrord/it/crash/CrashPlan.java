@@ -53,17 +53,16 @@ final class CrashPlan {
         return points;
     }
 
-    /** The table in the guide. */
+    /** The table in the guide, with the states and jobs in which each life has crashes. */
     static String render() {
-        StringBuilder text = new StringBuilder("| life of the topic | the daemon dies |\n|---|---|\n");
+        StringBuilder text = new StringBuilder("| life of the topic | crashes | in |\n|---|---:|---|\n");
         for (Life life : Life.values()) {
-            for (String point : life.points()) {
-                text.append("| ")
-                        .append(life.text())
-                        .append(" | ")
-                        .append(point)
-                        .append(" |\n");
-            }
+            List<String> jobs = life.points().stream()
+                    .map(point -> point.split(" ", 3)[1])
+                    .distinct()
+                    .toList();
+            text.append(
+                    "| %s | %d | %s |\n".formatted(life.text(), life.points().size(), String.join(", ", jobs)));
         }
         return text.toString();
     }
