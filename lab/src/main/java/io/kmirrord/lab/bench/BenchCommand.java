@@ -86,7 +86,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "File for the raw results; default ${DEFAULT-VALUE}.")
     private Path json = Path.of("target", "bench.json");
 
-    @Option(names = "--docs", description = "Also write tables and charts to docs/performance.md.")
+    @Option(names = "--docs", description = "Also write tables and charts to docs/development/benchmarks.md.")
     private boolean docs;
 
     @Option(names = "--again", description = "Report the results of the last run instead of measuring.")

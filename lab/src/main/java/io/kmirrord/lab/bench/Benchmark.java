@@ -5,7 +5,7 @@ import io.kmirrord.testkit.drawing.Svg;
 import java.time.Duration;
 import java.util.Map;
 
-/** A measurement with its own clusters and its own block in {@code docs/performance.md}. Implementations are stateless. */
+/** A measurement with its own clusters and its own block in {@code docs/development/benchmarks.md}. Implementations are stateless. */
 interface Benchmark {
     /** Returns the name for {@code --only}, for its samples and for the marker of its block. */
     String name();

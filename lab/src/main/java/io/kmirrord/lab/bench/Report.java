@@ -5,6 +5,7 @@ import io.kmirrord.testkit.drawing.Svg;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,8 @@ import java.util.stream.Collectors;
 
 /** The results as Markdown, in one block for each benchmark. */
 record Report(Results results) {
+    static final String PAGE = "development/benchmarks.md";
+
     private static final String END = "<!-- end of what bench/run writes -->\n";
     private static final Pattern BLOCK_START =
             Pattern.compile("(: written by bench/run --docs -->\n)(Measured on .*\n\n)?");
@@ -44,18 +47,34 @@ record Report(Results results) {
         return failures.isEmpty() ? "" : "\n### Failed\n\n* " + String.join("\n* ", failures) + "\n";
     }
 
-    /** Replaces the blocks of {@code performance.md} that this run measured, and keeps the others. */
+    /** Replaces the blocks of {@link #PAGE} that this run measured, and keeps the others. */
     void writeTo(Path docs) throws IOException {
-        Path page = docs.resolve("performance.md");
+        Path page = docs.resolve(PAGE);
         String text = withMachines(Files.readString(page), true);
         for (Benchmark benchmark : measured()) {
-            text = withBlock(text, benchmark.name(), block(benchmark) + failures(benchmark.name()));
+            text = withBlock(text, benchmark.name(), withoutTargets(block(benchmark)) + failures(benchmark.name()));
             for (Map.Entry<String, Svg> image :
                     benchmark.images(results.samplesOf(benchmark.name())).entrySet()) {
-                Files.writeString(docs.resolve(image.getKey()), image.getValue().toString());
+                Files.writeString(
+                        page.resolveSibling(image.getKey()), image.getValue().toString());
             }
         }
         Files.writeString(page, withMachines(text, false));
+    }
+
+    /** Targets help to judge a run; the manual states only what was measured. */
+    private static String withoutTargets(String block) {
+        StringBuilder text = new StringBuilder();
+        int column = -1;
+        for (String line : block.lines().toList()) {
+            List<String> cells = new ArrayList<>(List.of(line.split("\\|", -1)));
+            column = line.startsWith("|") ? Math.max(column, cells.indexOf(" target ")) : -1;
+            if (column >= 0) {
+                cells.remove(column);
+            }
+            text.append(String.join("|", cells)).append('\n');
+        }
+        return text.toString();
     }
 
     /**
@@ -81,7 +100,7 @@ record Report(Results results) {
         int from = page.indexOf(begin);
         int to = page.indexOf(END, from);
         if (from < 0 || to < 0) {
-            throw new IllegalStateException("performance.md lacks the marker " + begin.strip() + " or " + END.strip());
+            throw new IllegalStateException(PAGE + " lacks the marker " + begin.strip() + " or " + END.strip());
         }
         return page.substring(0, from) + begin + block + page.substring(to);
     }

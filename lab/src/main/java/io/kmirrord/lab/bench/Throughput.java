@@ -54,8 +54,8 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
     private static final String SPEED_RATIO = "throughput ÷ follower";
     private static final String COST_RATIO = "CPU time of daemon and destination broker ÷ follower's broker";
     private static final String DISTANCE_RATIO = "throughput at 100 ms ÷ at 1 ms, partitions: ";
-    private static final String SPEED_CHART = "images/performance-speed.svg";
-    private static final String COST_CHART = "images/performance-cost.svg";
+    private static final String SPEED_CHART = "../images/performance-speed.svg";
+    private static final String COST_CHART = "../images/performance-cost.svg";
 
     @Override
     public String name() {

@@ -59,7 +59,8 @@ final class ReportTest {
 
     private Path guide() throws IOException {
         Files.createDirectory(dir.resolve("images"));
-        return Files.copy(Path.of("..", "docs", "performance.md"), dir.resolve("performance.md"));
+        Files.createDirectory(dir.resolve("development"));
+        return Files.copy(Path.of("..", "docs", Report.PAGE), dir.resolve(Report.PAGE));
     }
 
     @Test
@@ -110,7 +111,9 @@ final class ReportTest {
         assertThat(page)
                 .content()
                 .contains("2 × processor")
-                .startsWith("# Performance")
+                .startsWith("# Benchmarks")
+                .contains("| 10.0 (n=1) | 1.25 (n=1) |\n")
+                .doesNotContain("| target |")
                 .containsOnlyOnce("no memory");
         assertThat(dir.resolve("images").resolve("performance-speed.svg"))
                 .content()
