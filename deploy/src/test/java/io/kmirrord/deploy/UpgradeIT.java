@@ -36,7 +36,12 @@ final class UpgradeIT {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"f57735e0a4e5a3854c9346ad603b8cb17ee49309", "e9b468cbff1ca7d9077cb6257543834b6df16d7f"})
+    @ValueSource(
+            strings = {
+                "f57735e0a4e5a3854c9346ad603b8cb17ee49309",
+                "e9b468cbff1ca7d9077cb6257543834b6df16d7f",
+                "bea5797e4ae22e657451433a9d4ae91cbbdd154b"
+            })
     @Timeout(1800)
     void noRecordIsLostWhilePackagesComeAndGo(String release) throws Exception {
         Host.assumePossible(folder);

@@ -49,6 +49,7 @@ final class UpgradeIT {
     private static final String BEFORE_PROFILES = "888f127a01d438c4e901d5a6b35e396abf919288";
     private static final String WITH_PROFILES = "f57735e0a4e5a3854c9346ad603b8cb17ee49309";
     private static final String WITH_JOURNALS = "e9b468cbff1ca7d9077cb6257543834b6df16d7f";
+    private static final String WITH_RPO_LIMITS = "bea5797e4ae22e657451433a9d4ae91cbbdd154b";
     private static final String PREFIX = "west.";
     private static final String MIRROR = "west";
     private static final String REJECTED = "Mirror forged cannot replicate";
@@ -127,6 +128,45 @@ final class UpgradeIT {
         }
     }
 
+    /** The destination of the limit is upgraded before its source. */
+    @Test
+    @Timeout(1500)
+    void anRpoLimitAJournalAndAHoldOutlastTheUpgradeOfBothClusters() throws Exception {
+        Release former = Release.released(WITH_RPO_LIMITS);
+        KafkaCluster north =
+                CLUSTERS.start("north-of-bea5797e", KafkaCluster.builder().brokers(1));
+        try (UpgradedSite south = new UpgradedSite(CLUSTERS, "south-of-bea5797e", former, Map.of(), 1);
+                UpgradedSite site = new UpgradedSite(
+                        CLUSTERS,
+                        "from-bea5797e",
+                        former,
+                        Map.of(
+                                "west",
+                                Map.of("bootstrap.servers", source.bootstrapServers()),
+                                "north",
+                                Map.of("bootstrap.servers", north.bootstrapServers()),
+                                LimitedSource.NAME,
+                                Map.of("bootstrap.servers", south.cluster().bootstrapServers())))) {
+            LoadResult journaled = journal(site, north);
+            north.close();
+            LimitedSource limited = new LimitedSource(south, site);
+            limited.limit();
+            HeldTopic held = HeldTopic.create(site);
+
+            try (ContinuousLoad load = replicate(site, "refunds", "west")) {
+                upgrade(site, "refunds", "ok");
+                failOver(site, "refunds", load.stop(), "--yes");
+            }
+            limited.upgrade();
+
+            limited.failOver();
+            held.requireHeld();
+            held.release();
+            succeeds(site, List.of("failover", "north", "--consistent", "--yes"));
+            audit(site, journaled.spec().topic(), journaled);
+        }
+    }
+
     /** Mirrors transactions of north until the recovery point includes all of them. */
     private static LoadResult journal(UpgradedSite site, KafkaCluster north) throws IOException {
         String topic = "transfers";
@@ -144,6 +184,7 @@ final class UpgradeIT {
         assertThat(Poll.until(UpgradedSite.PATIENCE, () -> truncatesNothing(site)))
                 .as(site::logs)
                 .isTrue();
+        new StoredSamples(site).exportJournal("north");
         return written;
     }
 
@@ -200,8 +241,7 @@ final class UpgradeIT {
     /** @param note that {@code /readyz} of each upgraded daemon must show */
     private static void upgrade(UpgradedSite site, String topic, String note) throws IOException {
         awaitProgress(site, topic);
-        site.formerMirrorctl(
-                "state", "export", site.dir().resolve("state.jsonl").toString());
+        new StoredSamples(site).exportState();
         site.upgradeBridges();
         awaitProgress(site, topic);
         // Daemons of the first release depend on the daemon on the active controller's node, so that one goes last.

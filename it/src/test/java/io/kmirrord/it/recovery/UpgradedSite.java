@@ -38,6 +38,11 @@ import org.apache.kafka.clients.admin.Admin;
 final class UpgradedSite implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(3);
 
+    /** For {@code --cluster}. The sources have the names of their profiles. */
+    static final String NAME = "east";
+
+    private static final String CLUSTERS_FILE = "clusters.properties";
+
     private final Release former;
     private final Path dir;
     private final Path jar;
@@ -49,13 +54,22 @@ final class UpgradedSite implements AutoCloseable {
     /** @param profiles source profiles by name; none for a release that predates them */
     UpgradedSite(Clusters clusters, String name, Release former, Map<String, Map<String, String>> profiles)
             throws IOException {
+        this(clusters, name, former, profiles, 2);
+    }
+
+    UpgradedSite(Clusters clusters, String name, Release former, Map<String, Map<String, String>> profiles, int brokers)
+            throws IOException {
         this.former = former;
         dir = Files.createDirectories(clusters.dir().resolve(name + "-files").toAbsolutePath());
         jar = Files.copy(former.bridge(), dir.resolve("storage-bridge.jar"));
         Bridges bridges = new Bridges(jar, clusters.socketDir(), Map.of());
-        cluster = clusters.start(name, bridges.installIn(KafkaCluster.builder().brokers(2)));
+        cluster = clusters.start(name, bridges.installIn(KafkaCluster.builder().brokers(brokers)));
         ProfileFiles files = new ProfileFiles(dir.resolve("sources"));
         profiles.forEach(files::write);
+        List<String> named = new ArrayList<>(List.of(NAME + ".bootstrap.servers=" + cluster.bootstrapServers()));
+        profiles.forEach(
+                (source, profile) -> named.add(source + ".bootstrap.servers=" + profile.get("bootstrap.servers")));
+        Files.write(dir.resolve(CLUSTERS_FILE), named);
         for (KafkaNode node : cluster.brokers()) {
             Map<String, String> file = new TreeMap<>(Map.of(
                     "bootstrap.servers", cluster.bootstrapServers(),
@@ -92,10 +106,14 @@ final class UpgradedSite implements AutoCloseable {
      */
     String formerMirrorctl(String... arguments) throws IOException {
         List<String> line = new ArrayList<>(List.of(arguments));
-        line.addAll(List.of("--bootstrap-server", cluster.bootstrapServers()));
+        if (!line.contains("--cluster")) {
+            line.addAll(List.of("--bootstrap-server", cluster.bootstrapServers()));
+        }
         Path log = dir.resolve("mirrorctl-" + ++commands + ".log");
         JavaCommand command = new JavaCommand("mirrorctl", "io.kmirrord.cli.Mirrorctl", former.classPath())
                 .jvmOptions(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"))
+                .environment(
+                        Map.of("MIRRORCTL_CLUSTERS", dir.resolve(CLUSTERS_FILE).toString()))
                 .arguments(line);
         boolean succeeded = Poll.until(PATIENCE, () -> {
             try (SupervisedProcess process = SupervisedProcess.start(command.build(dir, log))) {

@@ -32,7 +32,7 @@ final class InventoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"888f127", "f57735e0", "e9b468cb"})
+    @ValueSource(strings = {"888f127", "f57735e0", "e9b468cb", "bea5797e"})
     void everyItemOfAReleaseStillExists(String release) throws IOException {
         List<String> withdrawn = items("888f127/withdrawn.txt");
         assertThat(items(release + "/inventory.txt"))
@@ -49,6 +49,7 @@ final class InventoryTest {
         assertThat(items("888f127/withdrawn.txt"))
                 .isSubsetOf(items("888f127/inventory.txt"))
                 .doesNotContainAnyElementsOf(items("f57735e0/inventory.txt"))
-                .doesNotContainAnyElementsOf(items("e9b468cb/inventory.txt"));
+                .doesNotContainAnyElementsOf(items("e9b468cb/inventory.txt"))
+                .doesNotContainAnyElementsOf(items("bea5797e/inventory.txt"));
     }
 }

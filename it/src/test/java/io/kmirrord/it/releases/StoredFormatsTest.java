@@ -11,6 +11,9 @@ import io.kmirrord.bridge.hold.MovedList;
 import io.kmirrord.bridge.kafka.CleanerLimit;
 import io.kmirrord.bridge.kafka.KnownReplicas;
 import io.kmirrord.bridge.kafka.KnownReplicasText;
+import io.kmirrord.bridge.rpo.Confirmations;
+import io.kmirrord.bridge.rpo.Exposure;
+import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Phase;
@@ -43,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +59,7 @@ final class StoredFormatsTest {
     private static final String FIRST = "888f127";
     private static final String SECOND = "f57735e0";
     private static final String THIRD = "e9b468cb";
+    private static final String FOURTH = "bea5797e";
 
     private static Path sample(String release, String file) {
         return Path.of("src/test/resources/releases", release, file).toAbsolutePath();
@@ -94,7 +99,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
     void stateRecords(String release) throws IOException {
         StateCodec codec = new StateCodec();
         List<String> lines = Files.readAllLines(sample(release, "state-records.tsv"));
@@ -119,7 +124,9 @@ final class StoredFormatsTest {
         SECOND + ", export-every-type.jsonl",
         SECOND + ", export-of-a-cluster.jsonl",
         THIRD + ", export-every-type.jsonl",
-        THIRD + ", export-of-a-cluster.jsonl"
+        THIRD + ", export-of-a-cluster.jsonl",
+        FOURTH + ", export-every-type.jsonl",
+        FOURTH + ", export-of-a-cluster.jsonl"
     })
     void stateExports(String release, String file) throws IOException {
         ExportFormat format = new ExportFormat();
@@ -138,7 +145,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
     void progressRecords(String release) throws IOException {
         ProgressCodec codec = new ProgressCodec();
         byte[] stored = Files.readAllBytes(sample(release, "progress.json"));
@@ -151,7 +158,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
     void fences(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "fences.txt"));
         List<Fence> fences = stored.stream().map(Fence::parse).toList();
@@ -167,7 +174,7 @@ final class StoredFormatsTest {
 
     /** A failback replicates the marks that earlier stops left in the log. */
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
     void marks(String release) throws IOException {
         ByteBuf mark = Unpooled.wrappedBuffer(Files.readAllBytes(sample(release, "mark.bin")));
         List<BatchHeader> batches = RecordBatches.headers(mark);
@@ -179,7 +186,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
     void salvages(String release, @TempDir Path target) throws IOException {
         Path folder = sample(release, "salvage");
         Path data = folder.resolve("west/orders-0/17-12-2.log");
@@ -199,9 +206,10 @@ final class StoredFormatsTest {
         assertThat(exported.get(0)).hasSameBinaryContentAs(data);
     }
 
-    @Test
-    void holds() throws IOException {
-        List<String> stored = Files.readAllLines(sample(THIRD, "holds.txt"));
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD, FOURTH})
+    void holds(String release) throws IOException {
+        List<String> stored = Files.readAllLines(sample(release, "holds.txt"));
         List<Hold> holds = stored.stream().map(Hold::parse).toList();
         assertThat(holds)
                 .extracting(Hold::step)
@@ -210,24 +218,57 @@ final class StoredFormatsTest {
                 .extracting(Hold::attempt, Hold::expiresMs, Hold::mirror, Hold::destination)
                 .containsOnly(tuple(17L, 1_790_000_000_000L, "west", "cluster;east"));
         assertThat(holds).extracting(Hold::toText).isEqualTo(stored);
-        assertThat(MovedList.parse(line("moved.txt"))).containsExactly("EXTERNAL", "User:CN=orders,O=Shop");
+        assertThat(MovedList.parse(line(release, "moved.txt"))).containsExactly("EXTERNAL", "User:CN=orders,O=Shop");
     }
 
-    @Test
-    void cleanerLimitsAndKnownReplicas() throws IOException {
-        assertThat(CleanerLimit.parse(line("cleaner-limit.txt")))
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD, FOURTH})
+    void cleanerLimitsAndKnownReplicas(String release) throws IOException {
+        assertThat(CleanerLimit.parse(line(release, "cleaner-limit.txt")))
                 .isEqualTo(new CleanerLimit(new MirrorRef("west", 17), List.of(1_200L, 0L, 7L)));
-        assertThat(KnownReplicasText.parse(line("known-replicas.txt")))
+        assertThat(KnownReplicasText.parse(line(release, "known-replicas.txt")))
                 .containsOnlyKeys(0)
                 .containsValue(new KnownReplicas(new TreeMap<>(Map.of(1, KnownReplicas.TRUSTED, 3, 12))));
     }
 
-    private static String line(String file) throws IOException {
-        return Files.readString(sample(THIRD, file)).strip();
+    @Test
+    void rpoLimits() throws IOException {
+        List<String> stored = Files.readAllLines(sample(FOURTH, "rpo-limits.txt"));
+        List<String> principals = List.of("User:CN=east-1,O=Shop", "User:mirror");
+        List<Limit> limits = stored.stream().map(Limit::parse).toList();
+        assertThat(limits)
+                .containsExactly(
+                        new Limit(5, Limit.Step.OBSERVED, 60_000, "west", "cluster;east", principals),
+                        new Limit(5, Limit.Step.ENFORCED, 60_000, "west", "cluster;east", principals),
+                        new Limit(6, Limit.Step.ENFORCED, 0, "west", "cluster;east", principals),
+                        Limit.released(7, "west", "cluster;east"));
+        assertThat(limits).extracting(Limit::toText).isEqualTo(stored);
+    }
+
+    /** The two clusters of a limit are upgraded at different times, and a misread confirmation closes the source. */
+    @Test
+    void rpoConfirmations() throws IOException {
+        byte[] request = Files.readAllBytes(sample(FOURTH, "rpo-confirmations.bin"));
+        Confirmations sent = new Confirmations(
+                "west", "cluster-east", List.of(new Confirmations.Position(new UUID(1, 2), 3, 1_100, 12)));
+        assertThat(Confirmations.parse(request)).isEqualTo(sent);
+        assertThat(sent.toBytes()).isEqualTo(request);
+
+        byte[] response = Files.readAllBytes(sample(FOURTH, "rpo-receipt.bin"));
+        Confirmations.Receipt receipt = Confirmations.Receipt.parse(response);
+        assertThat(receipt.standings())
+                .hasSize(6)
+                .startsWith(new Confirmations.Standing(
+                        Confirmations.Status.CONFIRMED, 5, true, false, new Exposure(250, -1)));
+        assertThat(receipt.toBytes()).isEqualTo(response);
+    }
+
+    private static String line(String release, String file) throws IOException {
+        return Files.readString(sample(release, file)).strip();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SECOND, THIRD})
+    @ValueSource(strings = {SECOND, THIRD, FOURTH})
     void mirrorDefinitions(String release) throws IOException {
         String stored = Files.readString(sample(release, "mirrors.yaml"));
         List<MirrorDefinition> mirrors = MirrorsFile.read("mirrors.yaml", stored, Set.of());

@@ -13,6 +13,9 @@ import io.kmirrord.statetopic.ProgressNeed.Daemon;
 import io.kmirrord.statetopic.codec.ProgressCodec;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.progress.SnapshotRecords.Contents;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.Test;
 
@@ -257,5 +261,25 @@ final class ProgressSearchTest {
         assertThat(records(snapshot)).allMatch(record -> record.value().length <= 190_000);
         log.snapshot(1, NOW, snapshot);
         assertThat(read(Map.of(ORDERS, 3)).values()).containsExactlyInAnyOrderElementsOf(snapshot);
+    }
+
+    @Test
+    void theSnapshotOfAReleasedDaemonIsFoundByItsHeader() throws IOException {
+        Path release = Path.of("../it/src/test/resources/releases/bea5797e");
+        Headers stored =
+                new RecordHeaders().add("contents", Files.readAllBytes(release.resolve("progress-contents.bin")));
+        log.add(3, NOW, Files.readAllBytes(release.resolve("progress.json")), stored);
+        PartitionId first = new PartitionId("west", UUID.fromString("01234567-89ab-cdef-0123-456789abcdef"), 0);
+
+        Map<PartitionId, PartitionProgress> found = read(Map.of(first, 12));
+
+        assertThat(found).hasSize(2);
+        assertThat(requireNonNull(found.get(first)))
+                .extracting(PartitionProgress::snapshot, PartitionProgress::yielding, PartitionProgress::activity)
+                .containsExactly(true, true, BUSY);
+        assertThat(SnapshotRecords.of(new ProgressCodec(), "progress", 3, List.copyOf(found.values()))
+                        .get(0)
+                        .headers())
+                .containsAll(stored);
     }
 }

@@ -11,16 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The journal that a released daemon recorded opens whole. */
 final class StoredJournalTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @Test
-    void everyRoundIsReadWithAllItsValues() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"e9b468cb", "bea5797e"})
+    void everyRoundIsReadWithAllItsValues(String release) throws IOException {
         List<String[]> stored =
-                Files.readAllLines(Path.of("../it/src/test/resources/releases/e9b468cb/journal.tsv")).stream()
+                Files.readAllLines(Path.of("../it/src/test/resources/releases", release, "journal.tsv")).stream()
                         .map(line -> line.split("\t", -1))
                         .toList();
         StoredEntries reader = new StoredEntries(Long.MAX_VALUE);
