@@ -21,6 +21,7 @@ import io.kmirrord.daemon.coordinator.watch.FewerReplicas;
 import io.kmirrord.daemon.coordinator.watch.InSyncCheck;
 import io.kmirrord.daemon.coordinator.watch.LineageWatch;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
+import io.kmirrord.daemon.coordinator.watch.MissingUsers;
 import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
 import io.kmirrord.daemon.coordinator.watch.SourceWrites;
 import io.kmirrord.daemon.coordinator.watch.SwitchoverWatch;
@@ -50,10 +51,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates one mirror for as long as the local broker leads its partition of the state topic. Three threads run all
+ * Coordinates one mirror for as long as the local broker leads its partition of the state topic. Three threads run most
  * of it, one job at a time each: one starts and finds topics, one syncs groups, configs and ACLs, and one promotes and
  * compares. So group offsets go on while a start waits for a broker, and an operator gets an answer while a sync waits
- * for the source. Thread-safe; does not block.
+ * for the source. A fourth watches the destination's topic configs, and never waits for the source.
+ * Thread-safe; does not block.
  */
 final class MirrorLease implements Coordinator, AutoCloseable {
     /** Soon after the lease began, so that work that a predecessor left half done goes on. */
@@ -63,6 +65,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private final TaskThread topics;
     private final TaskThread syncs;
     private final TaskThread questions;
+    private final TaskThread drift;
     private final Task starts;
     private final Task discover;
     private final Task lineage;
@@ -88,6 +91,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         topics = new TaskThread("kmirrord-topics-" + mirror, "mirror " + mirror);
         syncs = new TaskThread("kmirrord-sync-" + mirror, "mirror " + mirror);
         questions = new TaskThread("kmirrord-questions-" + mirror, "mirror " + mirror);
+        drift = new TaskThread("kmirrord-drift-" + mirror, "mirror " + mirror);
         groups = new GroupSync(new GroupSync.Parts(
                 state,
                 () -> source.admin().groups(),
@@ -104,12 +108,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
                 parts.configs(),
                 parts.commits().apply(GroupType.SHARE, mirror),
                 GroupType.SHARE));
-        ConfigSync configs = new ConfigSync(
-                state,
-                () -> source.admin().configs(),
-                source::formerMirrors,
-                parts.configs(),
-                parts.destination()::topicIds);
+        ConfigSync configs = configSync(calls);
         acls = new AclSync(
                 state, () -> source.admin().acls(), parts.acls(), Set.of(parts.stateTopic(), parts.progressTopic()));
         rounds = Map.of(
@@ -139,12 +138,30 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         for (PeriodicCheck<?> check : List.of(
                 new PeriodicCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls)),
                 new PeriodicCheck<>(calls, FewerReplicas.SUBJECT, new FewerReplicas(calls)),
+                new PeriodicCheck<>(calls, MissingUsers.SUBJECT, new MissingUsers(calls)),
                 new PeriodicCheck<>(calls, SourceWrites.SUBJECT, new SourceWrites(calls)))) {
             topics.after(FIRST, regular("check of " + check.subject(), check::run));
         }
         inSync = new InSyncCheck(calls);
         topics.after(FIRST, regular("check of in-sync replicas", inSync::run));
         rounds.forEach((subject, sync) -> syncs.after(FIRST, regular("sync of " + subject, sync::next)));
+        watchDrift(configs);
+    }
+
+    private static ConfigSync configSync(MirrorCalls calls) {
+        return new ConfigSync(
+                calls.state(),
+                () -> calls.source().admin().configs(),
+                calls.source()::formerMirrors,
+                calls.parts().configs(),
+                calls.parts().destination()::topicIds,
+                new LostBeginnings(calls)::complete);
+    }
+
+    private void watchDrift(ConfigSync configs) {
+        Task early = regular("sync of " + ConfigSync.SUBJECT, once(configs.rounds()::next));
+        drift.after(
+                FIRST, request("check of topic configs", () -> configs.drift().next(() -> syncs.soon(early))));
     }
 
     /** Ends the lease: no job goes on beyond the call that it waits for. */
@@ -153,6 +170,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         topics.close();
         syncs.close();
         questions.close();
+        drift.close();
         consistent.close();
         groups.close();
         shares.close();
@@ -236,10 +254,12 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     @Override
     public void serve(RecordKey.Request key, DaemonRequest.SyncRequest request) {
         SyncNowJob answer = new SyncNowJob(calls, key);
+        Map<String, Rounds> all = new HashMap<>(rounds);
+        all.put(LostBeginnings.SUBJECT, new LostBeginnings(calls).rounds());
         topics.soon(request("discovery of topics", once(() -> {
             answer.discover(discovery);
             topics.after(discovery.next(), discover);
-            syncs.soon(request("sync", once(() -> answer.sync(rounds))));
+            syncs.soon(request("sync", once(() -> answer.sync(all))));
         })));
     }
 

@@ -6,6 +6,7 @@ import io.kmirrord.daemon.source.DestinationClient;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.FetchOptions;
@@ -119,10 +120,11 @@ final class Connections implements AutoCloseable {
                 .of(found.partition());
     }
 
-    /** Returns whether a topic is compacted on either side. */
-    boolean isCompacted(String topic) throws InterruptedException {
-        return configs(configsHere, topic).isCompacted()
-                || configs(admin.configs(), topic).isCompacted();
+    /** Returns whether the source compacts a topic, or the destination does as the mirror's settings declare. */
+    boolean isCompacted(String topic, @Nullable DeclaredConfigs declared) throws InterruptedException {
+        TopicConfigs there = configs(admin.configs(), topic);
+        return there.isCompacted()
+                || (declared != null && declared.compactsAsExpected(there, configs(configsHere, topic)));
     }
 
     /** Returns whether a topic has tiered storage on either side. */

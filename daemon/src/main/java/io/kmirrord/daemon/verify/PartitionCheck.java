@@ -3,6 +3,7 @@ package io.kmirrord.daemon.verify;
 
 import io.kmirrord.daemon.limits.Rate;
 import io.kmirrord.daemon.partition.MirrorPartition;
+import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.verify.CopyDifference;
@@ -141,7 +142,10 @@ final class PartitionCheck implements PartitionRun.Host {
     public boolean isCompacted() throws InterruptedException {
         Boolean known = compacted;
         if (known == null) {
-            known = connections.isCompacted(partition.topic());
+            String topic = partition.topic();
+            Map<String, DeclaredConfigs> declared = Connections.await(parts.topic()
+                    .read(view -> DeclaredConfigs.read(view, partition.id().mirror(), Set.of(topic))));
+            known = connections.isCompacted(topic, declared.get(topic));
             compacted = known;
         }
         return known;

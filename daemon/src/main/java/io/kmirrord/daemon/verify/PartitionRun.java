@@ -33,7 +33,7 @@ final class PartitionRun {
         /** Waits as long as it takes to keep to the rate. */
         void readFromSource(long bytes) throws InterruptedException;
 
-        /** Returns whether source or copy may be compacted. */
+        /** Returns whether compaction excuses a record that only one side has. */
         boolean isCompacted() throws InterruptedException;
 
         /** Returns whether source or copy has tiered storage. */

@@ -12,7 +12,7 @@ public final class SkipReasons {
     /** The source has records below the destination's log start offset, as the operator chose or as another item reports. */
     public static final String OLDER_ON_SOURCE = "OLDER_ON_SOURCE";
 
-    /** The destination deleted records that the source has, by a default that no operator chose. */
+    /** The destination deleted records that the source has, by a config that the mirror's settings do not declare. */
     public static final String HISTORY_DELETED = "HISTORY_DELETED";
 
     /** The reasons of the items that count the records that only the source has. */

@@ -22,6 +22,7 @@ import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -299,9 +300,7 @@ public final class StateCodec {
                 compared.putIfAbsent("sourceOnly", LongNode.valueOf(0));
             }
         }
-        if (value.has("shrinks")) {
-            supply(value, "origins", ConfigOrigins.NONE);
-        }
+        supplyConfigSync(value);
         if (value.path("state").path("failure") instanceof ObjectNode failure
                 && "CONTROLLER_UNSERVED".equals(failure.path("code").textValue())) {
             failure.put("code", FailureCode.BRIDGE_UNAVAILABLE.name());
@@ -347,6 +346,16 @@ public final class StateCodec {
                     one.putIfAbsent("seen", LongNode.valueOf(-1));
                 }
             }
+        }
+    }
+
+    private static void supplyConfigSync(ObjectNode value) {
+        if (value.has("shrinks")) {
+            supply(value, "origins", ConfigOrigins.NONE);
+            supply(value, "drift", ConfigDrift.NONE);
+        }
+        if (value.path("origins").path("reversal") instanceof ObjectNode reversal) {
+            reversal.putIfAbsent("declared", MAPPER.createObjectNode());
         }
     }
 

@@ -154,6 +154,11 @@ public final class MirrorSetting {
             Set.of(),
             ConfigSettings::keys,
             "Additional topic configs that are not synced, comma-separated");
+    static final Setting<ExcludedUsers> USERS_EXCLUDE = TABLE.optional(
+            "users.exclude",
+            ExcludedUsers.NONE,
+            ExcludedUsers::parse,
+            "SCRAM users that the destination may lack, comma-separated, or `*` for all");
     static final Setting<Long> CONFIGS_INTERVAL =
             TABLE.number("configs.sync.interval.ms", 30_000, 100, DAY_MS, "Interval between topic config syncs");
     static final Setting<OnShrink> ON_SOURCE_SHRINK = TABLE.choice(

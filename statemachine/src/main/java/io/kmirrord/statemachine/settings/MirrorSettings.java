@@ -44,7 +44,8 @@ public record MirrorSettings(
         OnSourceDelete onSourceDelete,
         VerifySettings verify,
         Set<Integer> ignoredNodes,
-        long consistentWindowMs) {
+        long consistentWindowMs,
+        ExcludedUsers excludedUsers) {
     public static final String CONSISTENT = "consistent.failover";
     public static final String IGNORED_NODES = "nodes.ignored";
 
@@ -87,7 +88,8 @@ public record MirrorSettings(
                 reader.get(MirrorSetting.ON_SOURCE_DELETE),
                 VerifySettings.from(reader),
                 reader.get(MirrorSetting.IGNORED_NODES),
-                consistentWindowMs(reader));
+                consistentWindowMs(reader),
+                reader.get(MirrorSetting.USERS_EXCLUDE));
         if (settings.acls().enabled() && settings.topicNames().hasPrefix()) {
             reader.problem("acls.sync.enabled = 'true' cannot be combined with "
                     + settings.topicNames().text()

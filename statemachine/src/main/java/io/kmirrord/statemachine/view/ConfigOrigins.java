@@ -31,10 +31,12 @@ public record ConfigOrigins(
      * @param sourceOwn configs of the source topic that are not synced while the source has these values
      * @param retainsMore the destination retained more than the source at the reversal, so it does not follow the source's log start
      *     offset in this generation
+     * @param declared the {@code topic.config.*} settings of the mirror that was reversed
      */
-    public record Reversal(Map<String, String> sourceOwn, boolean retainsMore) {
+    public record Reversal(Map<String, String> sourceOwn, boolean retainsMore, Map<String, String> declared) {
         public Reversal {
             sourceOwn = Map.copyOf(sourceOwn);
+            declared = Map.copyOf(declared);
         }
     }
 

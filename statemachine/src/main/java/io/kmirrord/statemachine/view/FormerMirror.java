@@ -14,10 +14,18 @@ import java.util.UUID;
  *
  * @param ownConfigs configs of the source's topic that did not come from the other cluster's topic
  * @param followsDefaults see {@link ConfigOrigins}
+ * @param synced the configs that the mirror had set on the source's topic
+ * @param declared the mirror's {@code topic.config.*} settings
  */
-public record FormerMirror(Map<String, String> ownConfigs, boolean followsDefaults) {
+public record FormerMirror(
+        Map<String, String> ownConfigs,
+        boolean followsDefaults,
+        Map<String, String> synced,
+        Map<String, String> declared) {
     public FormerMirror {
         ownConfigs = Map.copyOf(ownConfigs);
+        synced = Map.copyOf(synced);
+        declared = Map.copyOf(declared);
     }
 
     /**
@@ -47,9 +55,12 @@ public record FormerMirror(Map<String, String> ownConfigs, boolean followsDefaul
         ConfigOrigins origins =
                 stored.orElse(null) instanceof RecordValue.ConfigSync sync ? sync.origins() : ConfigOrigins.NONE;
         Map<String, String> own = new HashMap<>(origins.destinationOwn());
-        view.mirror(desired.mirror())
+        Map<String, String> declared = view.mirror(desired.mirror())
                 .flatMap(definition -> MirrorSettings.usable(definition.config()))
-                .ifPresent(settings -> settings.configs().overrides().forEach(own::putIfAbsent));
-        return new FormerMirror(own, origins.followsDefaults());
+                .map(settings -> settings.configs().overrides())
+                .orElse(Map.of());
+        declared.forEach(own::putIfAbsent);
+        Map<String, String> synced = stored.orElse(null) instanceof RecordValue.ConfigSync sync ? sync.set() : Map.of();
+        return new FormerMirror(own, origins.followsDefaults(), synced, declared);
     }
 }

@@ -322,6 +322,7 @@ public sealed interface RecordValue
      * @param shrinks by key, what the source has and this topic does not have yet, because less would be kept
      * @param remoteStorage the topic has remote storage here, and some node does not support that
      * @param origins which configs are a cluster's own
+     * @param drift which configs are expected, and which others may have removed records
      */
     record ConfigSync(
             long revision,
@@ -329,7 +330,8 @@ public sealed interface RecordValue
             Map<String, Shrink> shrinks,
             boolean remoteStorage,
             long atMs,
-            ConfigOrigins origins)
+            ConfigOrigins origins,
+            ConfigDrift drift)
             implements Revised {
         public ConfigSync {
             set = Map.copyOf(set);
@@ -340,6 +342,22 @@ public sealed interface RecordValue
         public ConfigSync(
                 long revision, Map<String, String> set, Map<String, Shrink> shrinks, boolean remoteStorage, long atMs) {
             this(revision, set, shrinks, remoteStorage, atMs, ConfigOrigins.NONE);
+        }
+
+        /** Creates the record of a topic whose configs have not been compared yet. */
+        public ConfigSync(
+                long revision,
+                Map<String, String> set,
+                Map<String, Shrink> shrinks,
+                boolean remoteStorage,
+                long atMs,
+                ConfigOrigins origins) {
+            this(revision, set, shrinks, remoteStorage, atMs, origins, ConfigDrift.NONE);
+        }
+
+        /** Returns this record as the successor of a stored one. */
+        public ConfigSync after(ConfigSync stored, ConfigDrift newDrift) {
+            return new ConfigSync(stored.revision() + 1, set, shrinks, remoteStorage, atMs, origins, newDrift);
         }
     }
 

@@ -23,6 +23,8 @@ import io.kmirrord.statemachine.decision.PlannedCut;
 import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import io.kmirrord.statemachine.view.Acl;
+import io.kmirrord.statemachine.view.ConfigDrift;
+import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Hop;
@@ -204,7 +206,15 @@ final class StateCodecTest {
                                         "retention.ms", new Shrink("1000", 2_650),
                                         "retention.bytes", new Shrink(null, 2_640)),
                                 false,
-                                2_660)),
+                                2_660,
+                                new ConfigOrigins(
+                                        true,
+                                        Map.of(),
+                                        new ConfigOrigins.Reversal(
+                                                Map.of("flush.ms", "9"), false, Map.of("flush.ms", "9"))),
+                                new ConfigDrift(
+                                        Map.of("cleanup.policy", "delete"),
+                                        List.of(new ConfigDrift.Removal("cleanup.policy", "compact", true, 2_655))))),
                 new StateRecord(
                         new RecordKey.AclSync("west", 17, "TOPIC", "PREFIXED", "orders-"),
                         new RecordValue.AclSync(2, List.of(new Acl("User:app", "*", "READ", "ALLOW")), 2_670)),

@@ -31,6 +31,7 @@ import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.settings.ExcludedUsers;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,7 +90,12 @@ record DiffReads(
                 case GROUPS -> settings == null ? unusable(subject, "") : groups(settings);
                 case ACLS -> settings == null ? unusable(subject, "") : acls(settings);
                 case QUOTAS -> accounts(subject, ClusterAccounts::quotas, QuotaComparison::of);
-                case USERS -> accounts(subject, ClusterAccounts::users, UserComparison::of);
+                case USERS ->
+                    accounts(
+                            subject,
+                            ClusterAccounts::users,
+                            (there, here) -> UserComparison.of(
+                                    there, here, settings == null ? ExcludedUsers.NONE : settings.excludedUsers()));
             };
         } catch (RuntimeException e) {
             return Part.unread(List.of(UnreadTexts.of(subject, Side.DESTINATION, e)));

@@ -5,18 +5,26 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.sync.PresentStates;
+import io.kmirrord.daemon.sync.ReportWriter;
+import io.kmirrord.daemon.sync.Rounds;
+import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.daemon.sync.groups.RetainedRecords;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -34,13 +42,17 @@ public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Ma
         Map<TopicPartition, Long> mirroring = new HashMap<>();
         Map<String, DesiredTopic> topics = view.topics(calls.mirror());
         Map<TopicPartition, Long> chosen = PresentStates.chosenStarts(topics.values());
+        Map<String, DeclaredConfigs> declared = DeclaredConfigs.read(view, calls.mirror(), topics.keySet());
         PresentStates.recorded(view, calls.mirror(), topics).forEach((partition, recorded) -> {
             if (recorded.state() == StateName.MIRRORING) {
+                DeclaredConfigs known = declared.get(partition.topic());
                 mirroring.put(
                         partition,
                         Math.max(
                                 chosen.getOrDefault(partition, 0L),
-                                recorded.memory().reversedStart()));
+                                known != null && known.deletedKeys()
+                                        ? 0
+                                        : recorded.memory().reversedStart()));
             }
         });
         return mirroring;
@@ -59,6 +71,43 @@ public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Ma
         List<Skipped> found = lost(kept, here.starts(), mirroring);
         found.addAll(new SourceOnlyRecords(calls).find(later));
         return found;
+    }
+
+    /** Returns the comparison for a request: a round fails unless its report is written. */
+    public Rounds rounds() {
+        ReportWriter reports = new ReportWriter(calls.state(), SUBJECT);
+        Supplier<List<Skipped>> round = () -> {
+            List<Skipped> found = find(calls.state().readOwn(this::read));
+            calls.state()
+                    .write(reports.records(
+                            calls.state().readOwn(view -> SyncReports.of(view, calls.mirror(), SUBJECT)), found));
+            return found;
+        };
+        return new Rounds("mirror " + calls.mirror() + ": log start offsets", round, reports::failed);
+    }
+
+    /** Selects the topics of which every partition was compared, and none has lost records to an undeclared retention. */
+    public Set<String> complete(Set<String> topics) {
+        Map<TopicPartition, Long> mirroring = calls.state().readOwn(this::read);
+        mirroring.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+        if (mirroring.isEmpty()) {
+            return Set.of();
+        }
+        ClusterGroups source = calls.source().admin().groups();
+        LogStarts here = await(() -> calls.parts().groups().logStarts(mirroring.keySet()));
+        LogStarts there = await(() -> source.logStarts(here.starts().keySet()));
+        Set<String> complete = new HashSet<>();
+        await(() -> calls.parts().destination().topics(topics)).forEach((name, topic) -> {
+            if (topic.partitions().stream()
+                    .allMatch(one -> there.starts().containsKey(new TopicPartition(name, one.number())))) {
+                complete.add(name);
+            }
+        });
+        new SourceOnlyRecords(calls)
+                .find(later(here, there, mirroring)).stream()
+                        .filter(item -> SkipReasons.isProblem(item.reason()))
+                        .forEach(item -> complete.remove(item.name()));
+        return complete;
     }
 
     /** Partitions that begin later here than at the source. */

@@ -6,18 +6,17 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.InheritedConfig;
+import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
 import io.kmirrord.daemon.sync.configs.RetentionConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.daemon.sync.groups.RetainedRecords;
 import io.kmirrord.statemachine.assessment.SkipReasons;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -47,26 +46,26 @@ record SourceOnlyRecords(MirrorCalls calls) {
                 partitions.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
         Map<String, ConfigAnswer> there = await(() -> source.configs().read(topics));
         Map<String, ConfigAnswer> here = await(() -> calls.parts().configs().read(topics));
-        Map<TopicPartition, Long> retained = new RetainedRecords(source.configs())
-                .at(source.groups(), partitions.keySet(), calls.nowMs())
-                .starts();
-        Optional<MirrorSettings> settings = calls.state()
-                .readOwn(view -> view.mirror(calls.mirror()))
-                .flatMap(definition -> MirrorSettings.usable(definition.config()));
+        LogStarts retained =
+                new RetainedRecords(source.configs()).at(source.groups(), partitions.keySet(), calls.nowMs());
+        Map<String, DeclaredConfigs> declared =
+                calls.state().readOwn(view -> DeclaredConfigs.read(view, calls.mirror(), topics));
         Map<String, Long> counts = new TreeMap<>();
         Map<String, Boolean> unintended = new HashMap<>();
         partitions.forEach((partition, logs) -> {
             String topic = partition.topic();
             TopicConfigs theirs = configs(there.get(topic));
             TopicConfigs ours = configs(here.get(topic));
-            long first = retained.getOrDefault(partition, withoutAge(logs, theirs, ours));
+            DeclaredConfigs known = declared.get(topic);
+            boolean early = known != null
+                    && (known.deletedEarly() || (theirs != null && ours != null && known.deletesEarly(theirs, ours)));
+            long first = early && retained.failed().containsKey(partition)
+                    ? logs.sourceStart()
+                    : retained.starts().getOrDefault(partition, withoutAge(logs, theirs, ours, early));
             if (first < logs.destinationStart()) {
                 counts.merge(topic, logs.destinationStart() - first, Long::sum);
-                boolean byDefault = theirs != null
-                        && ours != null
-                        && settings.filter(usable -> InheritedConfig.retainsLess(theirs, ours, usable.configs()))
-                                .isPresent();
-                unintended.merge(topic, byDefault && logs.destinationStart() > logs.intended(), Boolean::logicalOr);
+
+                unintended.merge(topic, early && logs.destinationStart() > logs.intended(), Boolean::logicalOr);
             }
         });
         return counts.entrySet().stream()
@@ -75,12 +74,13 @@ record SourceOnlyRecords(MirrorCalls calls) {
     }
 
     /** Returns the first offset that counts where the source's retention by time selects no record. */
-    private static long withoutAge(Later logs, @Nullable TopicConfigs source, @Nullable TopicConfigs destination) {
+    private static long withoutAge(
+            Later logs, @Nullable TopicConfigs source, @Nullable TopicConfigs destination, boolean early) {
         if (source == null || destination == null || logs.destinationStart() <= logs.intended()) {
             return logs.sourceStart();
         }
         boolean bySize = !"-1".equals(source.effective(TopicConfig.RETENTION_BYTES_CONFIG));
-        return bySize && !RetentionConfigs.less(destination, source).isEmpty()
+        return bySize && (early || !RetentionConfigs.less(destination, source).isEmpty())
                 ? logs.sourceStart()
                 : logs.destinationStart();
     }
@@ -97,7 +97,7 @@ record SourceOnlyRecords(MirrorCalls calls) {
                         topic,
                         SkipReasons.HISTORY_DELETED,
                         count
-                                + ": the destination's default retention deleted them. To keep them, raise the retention (see"
+                                + ": an undeclared retention on the destination deleted them. To keep them, raise the retention (see"
                                 + " `mirrorctl diff " + calls.mirror()
                                 + " --only configs`) and replicate the topic from scratch; to"
                                 + " accept the loss, set the shorter retention with topic.config.KEY")

@@ -8,8 +8,11 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,20 +36,23 @@ import org.jspecify.annotations.Nullable;
  * @param elsewhere names of the mirrors that have topics by now which this one should have too, by topic
  * @param outdated keys of other generations, which nobody needs
  * @param reports about configs, one of each daemon that ever coordinated the mirror
+ * @param driftReports the same of the {@link DriftWatch}
  */
 record ConfigFacts(
         @Nullable MirrorSettings settings,
         Map<String, Topic> topics,
         Map<String, String> elsewhere,
         List<RecordKey> outdated,
-        Map<RecordKey.SyncReport, RecordValue.SyncReport> reports) {
-    static final ConfigFacts NONE = new ConfigFacts(null, Map.of(), Map.of(), List.of(), Map.of());
+        Map<RecordKey.SyncReport, RecordValue.SyncReport> reports,
+        Map<RecordKey.SyncReport, RecordValue.SyncReport> driftReports) {
+    static final ConfigFacts NONE = new ConfigFacts(null, Map.of(), Map.of(), List.of(), Map.of(), Map.of());
 
     ConfigFacts {
         topics = Map.copyOf(topics);
         elsewhere = Map.copyOf(elsewhere);
         outdated = List.copyOf(outdated);
         reports = Map.copyOf(reports);
+        driftReports = Map.copyOf(driftReports);
     }
 
     /**
@@ -55,6 +62,7 @@ record ConfigFacts(
      *     FAILED, as where the source has another topic of that name
      * @param largeBatches a partition is FAILED since a batch is larger than a segment here
      * @param adoption null once the generation has a record
+     * @param verified the last verification of each partition; empty unless all have one and the topic has removals
      */
     record Topic(
             UUID id,
@@ -62,9 +70,18 @@ record ConfigFacts(
             boolean followed,
             boolean largeBatches,
             RecordValue.ConfigSync memory,
-            @Nullable ConfigAdoption adoption) {
+            @Nullable ConfigAdoption adoption,
+            List<VerifyPass> verified) {
         Topic with(RecordValue.ConfigSync other) {
-            return new Topic(id, generation, followed, largeBatches, other, null);
+            return new Topic(id, generation, followed, largeBatches, other, null, verified);
+        }
+
+        List<ConfigDrift.Removal> removals() {
+            return adoption == null ? memory.drift().removals() : adoption.removals();
+        }
+
+        boolean isDisproved(ConfigDrift.Removal removal) {
+            return !verified.isEmpty() && verified.stream().allMatch(pass -> TopicDrift.disproves(pass, removal));
         }
     }
 
@@ -72,7 +89,16 @@ record ConfigFacts(
     ConfigFacts with(Map<String, RecordValue.ConfigSync> recorded) {
         Map<String, Topic> now = new HashMap<>(topics);
         recorded.forEach((name, memory) -> now.computeIfPresent(name, (same, topic) -> topic.with(memory)));
-        return new ConfigFacts(settings, now, elsewhere, outdated, reports);
+        return new ConfigFacts(settings, now, elsewhere, outdated, reports, driftReports);
+    }
+
+    /** Returns the keys whose broker defaults the sync reports, once for all topics. */
+    Set<String> reportedDefaults() {
+        return reports.values().stream()
+                .flatMap(report -> report.skipped().stream())
+                .filter(item -> item.reason().equals(ConfigReason.INHERITED_LESS.name()))
+                .map(Skipped::name)
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether a topic is still to be followed as it was before. */
@@ -89,7 +115,9 @@ record ConfigFacts(
             Map<String, String> elsewhere = new TreeMap<>();
             Set<String> mirroring = new HashSet<>();
             Set<String> largeBatches = new HashSet<>();
+            Map<String, Integer> partitions = new HashMap<>();
             PresentStates.recorded(view, mirror, desiredStates).forEach((partition, recorded) -> {
+                partitions.merge(partition.topic(), partition.partition() + 1, Math::max);
                 Failure failure = recorded.failure();
                 if (recorded.state() == StateName.MIRRORING) {
                     mirroring.add(partition.topic());
@@ -121,7 +149,10 @@ record ConfigFacts(
                                     desired.state() == Desired.MIRRORING && mirroring.contains(name),
                                     largeBatches.contains(name),
                                     memory == null ? ConfigPlan.NOTHING_TAKEN : memory,
-                                    memory == null ? new ConfigAdoption(newest.get(name), followsDefaults) : null));
+                                    memory == null ? new ConfigAdoption(newest.get(name), followsDefaults) : null,
+                                    memory == null || memory.drift().removals().isEmpty()
+                                            ? List.of()
+                                            : verified(view, desired, id, partitions.getOrDefault(name, 0))));
                 }
             });
             return new ConfigFacts(
@@ -129,8 +160,20 @@ record ConfigFacts(
                     topics,
                     elsewhere,
                     outdated(memories.keySet(), desiredStates),
-                    SyncReports.of(view, mirror, ConfigSync.SUBJECT));
+                    SyncReports.of(view, mirror, ConfigSync.SUBJECT),
+                    SyncReports.of(view, mirror, DriftWatch.SUBJECT));
         });
+    }
+
+    private static List<VerifyPass> verified(StateView view, DesiredTopic desired, UUID id, int partitions) {
+        List<VerifyPass> passes = new ArrayList<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            view.get(new RecordKey.Verification(desired.mirror(), id, partition))
+                    .map(stored -> ((RecordValue.Verification) stored).last())
+                    .filter(pass -> pass.generation() == desired.generation())
+                    .ifPresent(passes::add);
+        }
+        return passes.size() == partitions ? passes : List.of();
     }
 
     private static Map<String, RecordValue.ConfigSync> newest(

@@ -45,6 +45,7 @@ final class ConfigPlanner {
         ConfigOrigins.Reversal reversal = reversal();
         if (reversal != null) {
             wanted.keySet().removeAll(reversal.sourceOwn().keySet());
+            wanted.putAll(raisedToDefault(reversal));
             if (reversal.retainsMore() && settings.onShrink() != ConfigSettings.OnShrink.APPLY) {
                 skipped.add(ConfigNotes.ownRetention(now.topic()));
             }
@@ -55,6 +56,15 @@ final class ConfigPlanner {
             keys.remove(SEGMENT_BYTES);
             takeLargeSegments(wanted.get(SEGMENT_BYTES));
         }
+        if (startsDeletingAtReversal()) {
+            // The source's limits then follow as any shorter retention does: reported, and after the delay (I15).
+            for (String key : ExpectedConfigs.LIMITS) {
+                if (settings.takes(key) && !settings.overrides().containsKey(key)) {
+                    keys.add(key);
+                    wanted.put(key, "-1");
+                }
+            }
+        }
         keys.forEach(key -> decide(key, wanted.get(key)));
         ConfigSync before = now.memory();
         ConfigOrigins origins = new ConfigOrigins(before.origins().followsDefaults(), destinationOwn(), reversal);
@@ -62,8 +72,39 @@ final class ConfigPlanner {
                 taken.equals(before.set()) && shrinks.equals(before.shrinks()) && origins.equals(before.origins());
         ConfigSync memory = same
                 ? before
-                : new ConfigSync(before.revision() + 1, taken, shrinks, before.remoteStorage(), now.nowMs(), origins);
+                : new ConfigSync(
+                        before.revision() + 1,
+                        taken,
+                        shrinks,
+                        before.remoteStorage(),
+                        now.nowMs(),
+                        origins,
+                        before.drift());
         return new ConfigPlan(new ConfigChange(set, removed), memory, setBack, skipped);
+    }
+
+    private boolean startsDeletingAtReversal() {
+        Shrink policy = now.memory().shrinks().get(ConfigValues.CLEANUP);
+        return policy != null
+                && policy.sinceMs() == ConfigAdoption.ALREADY_DUE
+                && settings.onShrink() == ConfigSettings.OnShrink.DELAY
+                && now.source().isDeleting()
+                && !now.here().isDeleting();
+    }
+
+    /** Returns the source's defaults that have replaced a config of its own, and exceed this topic's value. */
+    private Map<String, String> raisedToDefault(ConfigOrigins.Reversal reversal) {
+        Map<String, String> raised = new HashMap<>(now.source().inherited());
+        Set<String> before = Objects.requireNonNull(now.memory().origins().reversal())
+                .sourceOwn()
+                .keySet();
+        raised.keySet()
+                .removeIf(key -> !before.contains(key)
+                        || reversal.sourceOwn().containsKey(key)
+                        || now.source().own().containsKey(key)
+                        || settings.overrides().containsKey(key)
+                        || !ConfigAdoption.fallsShort(key, now.source(), now.here(), settings));
+        return raised;
     }
 
     private Map<String, String> wanted() {
@@ -87,7 +128,8 @@ final class ConfigPlanner {
 
     /**
      * Returns what a former source still keeps. A config in which both clusters differ stays each cluster's own, also when the source
-     * changes it. One that had the same effect on both is synced again from its next change.
+     * changes it, unless this topic would then retain or accept less. One that had the same effect on both is synced again from its
+     * next change.
      */
     private ConfigOrigins.@Nullable Reversal reversal() {
         ConfigOrigins.Reversal before = now.memory().origins().reversal();
@@ -101,9 +143,10 @@ final class ConfigPlanner {
                     !ConfigValues.same(config.getValue(), now.source().own().get(key));
             return settings.overrides().containsKey(key)
                     || (changed
-                            && ConfigValues.same(config.getValue(), now.here().effective(key)));
+                            && (ConfigValues.same(config.getValue(), now.here().effective(key))
+                                    || ConfigAdoption.fallsShort(key, now.source(), now.here(), settings)));
         });
-        return new ConfigOrigins.Reversal(own, before.retainsMore());
+        return new ConfigOrigins.Reversal(own, before.retainsMore(), before.declared());
     }
 
     /** Configs that no mirror syncs are left out, because some of them change with every reassignment. */

@@ -9,6 +9,12 @@ public enum ConfigReason {
     SHRINK_KEPT,
     /** Neither side has it on the topic, and by the defaults of its brokers the destination keeps or takes less. */
     INHERITED_LESS,
+    /** A config of the mirror topic that the mirror's settings do not declare removes records that the source retains. */
+    RETAINS_LESS,
+    /** Such a config would reject or alter writes that the source accepts. */
+    BREAKS_CLIENTS,
+    /** Such a config was in effect, and the records have not been found complete since. */
+    RECORDS_REMOVED,
     /** The topic of a former source retains more than the source, so it does not follow the source's deletions. */
     OWN_RETENTION,
     /** The topic holds batches that are larger than the source's segments are today. */

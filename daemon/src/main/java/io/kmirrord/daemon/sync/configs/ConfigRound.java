@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.configs;
 
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
 import io.kmirrord.statemachine.view.Skipped;
@@ -21,11 +22,17 @@ import org.jspecify.annotations.Nullable;
  * Input and decision of a round. Immutable; pure.
  *
  * @param plans by topic, of those that are followed and whose configs are known on both sides
+ * @param situations from which the plans were made
  * @param skipped topics that were skipped, with reasons, in order
  */
-record ConfigRound(ConfigFacts facts, Map<String, ConfigPlan> plans, List<Skipped> skipped) {
+record ConfigRound(
+        ConfigFacts facts,
+        Map<String, ConfigPlan> plans,
+        Map<String, ConfigSituation> situations,
+        List<Skipped> skipped) {
     ConfigRound {
         plans = Map.copyOf(plans);
+        situations = Map.copyOf(situations);
         skipped = skipped.stream()
                 .sorted(Comparator.comparing(Skipped::name).thenComparing(Skipped::reason))
                 .toList();
@@ -48,7 +55,8 @@ record ConfigRound(ConfigFacts facts, Map<String, ConfigPlan> plans, List<Skippe
                                 memory.shrinks(),
                                 remote,
                                 nowMs,
-                                memory.origins()));
+                                memory.origins(),
+                                new ConfigDrift(memory.drift().expected(), topic.removals())));
             }
         });
         return changed;
@@ -93,7 +101,7 @@ record ConfigRound(ConfigFacts facts, Map<String, ConfigPlan> plans, List<Skippe
             long nowMs) {
         Map<String, ConfigPlan> plans = new HashMap<>();
         List<Skipped> skipped = new ArrayList<>();
-        List<ConfigSituation> compared = new ArrayList<>();
+        Map<String, ConfigSituation> compared = new HashMap<>();
         facts.elsewhere().forEach((topic, mirror) -> skipped.add(ConfigNotes.elsewhere(topic, mirror)));
         new TreeMap<>(facts.topics()).forEach((name, topic) -> {
             ConfigRefusal unreadable = refusal(here.get(name));
@@ -119,26 +127,28 @@ record ConfigRound(ConfigFacts facts, Map<String, ConfigPlan> plans, List<Skippe
                         refused.getOrDefault(name, Map.of()),
                         nowMs);
                 ConfigPlan plan = ConfigPlan.of(now);
-                compared.add(now);
+                compared.put(name, now);
                 plans.put(name, plan);
                 skipped.addAll(plan.skipped());
             }
         });
-        InheritedConfig.of(compared).forEach(config -> skipped.add(ConfigNotes.inherited(config)));
-        return new ConfigRound(facts, plans, skipped);
+        InheritedConfig.of(compared.values()).forEach(config -> skipped.add(ConfigNotes.inherited(config)));
+        return new ConfigRound(facts, plans, compared, skipped);
     }
 
     /** The same with what the destination refused to change. */
     ConfigRound with(List<Skipped> more) {
         List<Skipped> all = new ArrayList<>(skipped);
         all.addAll(more);
-        return new ConfigRound(facts, plans, all);
+        return new ConfigRound(facts, plans, situations, all);
     }
 
     /** Topics of which something is to be recorded or changed, in order. */
     List<String> due() {
         return plans.keySet().stream()
-                .filter(name -> !plan(name).change().isEmpty() || memory(name) != null)
+                .filter(name -> !plan(name).change().isEmpty()
+                        || memory(name) != null
+                        || !expected(name).equals(plan(name).memory().drift().expected()))
                 .sorted()
                 .toList();
     }
@@ -155,7 +165,37 @@ record ConfigRound(ConfigFacts facts, Map<String, ConfigPlan> plans, List<Skippe
         return topic == null || memory.equals(topic.memory()) ? null : memory;
     }
 
-    private static @Nullable TopicConfigs configs(@Nullable ConfigAnswer answer) {
+    /** Returns what is expected of a topic from now on. */
+    Map<String, String> expected(String topic) {
+        ConfigSituation now = Objects.requireNonNull(situations.get(topic));
+        return ExpectedConfigs.of(
+                        now.source(),
+                        now.here(),
+                        now.settings(),
+                        plan(topic).memory().origins())
+                .values();
+    }
+
+    /**
+     * Returns the values that this round has replaced because the expectation changed, by key.
+     *
+     * @param rejected the names of the items about changes that were not made
+     */
+    Map<String, String> replaced(String topic, Set<String> rejected) {
+        ConfigSituation now = Objects.requireNonNull(situations.get(topic));
+        Map<String, String> replaced = new HashMap<>();
+        expected(topic).forEach((key, value) -> {
+            if (plan(topic).change().concerns(key)
+                    && !ConfigValues.same(value, now.memory().drift().expected().get(key))
+                    && !rejected.contains(topic)
+                    && !rejected.contains(topic + " " + key)) {
+                replaced.put(key, String.valueOf(now.here().effective(key)));
+            }
+        });
+        return replaced;
+    }
+
+    static @Nullable TopicConfigs configs(@Nullable ConfigAnswer answer) {
         return answer == null ? null : answer.configs();
     }
 

@@ -9,6 +9,7 @@ import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.TieredSupport;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -20,7 +21,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +42,8 @@ public final class ConfigSync {
     private final MirrorState state;
     private final Supplier<? extends ClusterConfigs> source;
     private final Function<Map<String, UUID>, Map<String, FormerMirror>> formerMirrors;
-    private final ClusterConfigs destination;
+    private final UnaryOperator<Set<String>> complete;
+    private final DriftWatch drift;
     private final Rounds rounds;
     private final ConfigWrites writes;
     private final ReportWriter reports;
@@ -46,18 +52,21 @@ public final class ConfigSync {
      * @param source the mirror's, as it is at the time of asking; may block
      * @param formerMirrors reads which of some topics the source has mirrored from this cluster; blocks
      * @param topicIds asks the destination for the ids of topics; one that does not exist is not in the answer
+     * @param complete selects the topics that have all older records that their source retains; blocks
      */
     public ConfigSync(
             MirrorState state,
             Supplier<? extends ClusterConfigs> source,
             Function<Map<String, UUID>, Map<String, FormerMirror>> formerMirrors,
             ClusterConfigs destination,
-            Function<Set<String>, CompletableFuture<Map<String, UUID>>> topicIds) {
+            Function<Set<String>, CompletableFuture<Map<String, UUID>>> topicIds,
+            UnaryOperator<Set<String>> complete) {
         this.state = state;
         this.source = source;
         this.formerMirrors = formerMirrors;
-        this.destination = destination;
-        this.writes = new ConfigWrites(state, destination, topicIds);
+        this.complete = complete;
+        this.drift = new DriftWatch(state, destination);
+        this.writes = new ConfigWrites(state, destination, drift, topicIds);
         this.reports = new ReportWriter(state, SUBJECT);
         this.rounds = new Rounds("mirror " + state.mirror() + ": topic configs", this::round, reports::failed);
     }
@@ -66,26 +75,54 @@ public final class ConfigSync {
         return rounds;
     }
 
+    /** Returns the watch of the destination, which needs a thread of its own. */
+    public DriftWatch drift() {
+        return drift;
+    }
+
     private List<Skipped> round() {
         ConfigFacts facts = writes.facts();
         MirrorSettings settings = facts.settings();
         ConfigRound done = settings == null
                         || (facts.topics().isEmpty() && facts.elsewhere().isEmpty())
-                ? new ConfigRound(facts, Map.of(), List.of())
-                : writes.carryOut(compare(facts, settings));
+                ? new ConfigRound(facts, Map.of(), Map.of(), List.of())
+                : writes.carryOut(compare(settings));
         if (settings != null) {
             rounds.interval(Duration.ofMillis(settings.configs().intervalMs()));
         }
         reports.skipped(facts.reports(), done.skipped());
         reports.tombstones(facts.outdated());
-        return done.skipped();
+        return Stream.concat(done.skipped().stream(), checkDrift().stream()).toList();
+    }
+
+    /** A retention that was too short for a while has often deleted nothing, which the log start offsets show. */
+    private List<Skipped> checkDrift() {
+        DriftWatch.Checked checked = drift.check();
+        long checkedMs = state.nowMs();
+        Predicate<ConfigDrift.Removal> repaired =
+                one -> !one.compacts() && one.endedMs() > 0 && one.endedMs() <= checkedMs;
+        Set<String> suspects = checked.items().stream()
+                .filter(item -> item.reason().equals(ConfigReason.RECORDS_REMOVED.name()))
+                .map(Skipped::name)
+                .collect(Collectors.toSet());
+        if (suspects.isEmpty()) {
+            return checked.items();
+        }
+        drift.update(
+                checked.facts(),
+                complete.apply(suspects),
+                (topic, before) -> new ConfigDrift(
+                        before.expected(),
+                        before.removals().stream().filter(repaired.negate()).toList()));
+        return drift.check().items();
     }
 
     /** Reads both sides, and decides. */
-    private ConfigRound compare(ConfigFacts before, MirrorSettings settings) {
-        Map<String, ConfigAnswer> here =
-                await(() -> destination.read(before.topics().keySet()));
-        ConfigFacts facts = remoteStorage(before, here);
+    private ConfigRound compare(MirrorSettings settings) {
+        // The watch records every config that this round may revert.
+        DriftWatch.Checked checked = drift.check();
+        Map<String, ConfigAnswer> here = checked.here();
+        ConfigFacts facts = remoteStorage(checked.facts(), here);
         Set<String> requested = ConfigRound.requested(facts, here);
         Map<String, ConfigAnswer> there = new HashMap<>();
         if (!requested.isEmpty()) {

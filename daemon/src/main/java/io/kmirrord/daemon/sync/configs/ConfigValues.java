@@ -105,7 +105,7 @@ public final class ConfigValues {
     }
 
     /** Without end: more than any other. What is no number is left to the cluster to refuse. */
-    private static BigDecimal amount(String value) {
+    static BigDecimal amount(String value) {
         BigDecimal endless = BigDecimal.valueOf(Long.MAX_VALUE);
         try {
             BigDecimal amount = new BigDecimal(value.trim());

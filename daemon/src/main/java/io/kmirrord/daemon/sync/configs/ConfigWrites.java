@@ -4,12 +4,13 @@ package io.kmirrord.daemon.sync.configs;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.sync.MirrorState;
+import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,14 +33,17 @@ final class ConfigWrites {
 
     private final MirrorState state;
     private final ClusterConfigs destination;
+    private final DriftWatch drift;
     private final Function<Set<String>, CompletableFuture<Map<String, UUID>>> topicIds;
     private final Map<String, Map<String, RefusedValue>> refused = new HashMap<>();
 
     ConfigWrites(
             MirrorState state,
             ClusterConfigs destination,
+            DriftWatch drift,
             Function<Set<String>, CompletableFuture<Map<String, UUID>>> topicIds) {
         this.state = state;
+        this.drift = drift;
         this.destination = destination;
         this.topicIds = topicIds;
     }
@@ -55,15 +60,14 @@ final class ConfigWrites {
     }
 
     void record(ConfigFacts facts, Map<String, RecordValue.ConfigSync> memories) {
-        List<StateRecord> records = new ArrayList<>();
+        Map<RecordKey.ConfigSync, RecordValue.ConfigSync> records = new LinkedHashMap<>();
         memories.forEach((topic, memory) -> {
             ConfigFacts.Topic known = facts.topics().get(topic);
             if (known != null) {
-                records.add(
-                        new StateRecord(new RecordKey.ConfigSync(state.mirror(), topic, known.generation()), memory));
+                records.put(new RecordKey.ConfigSync(state.mirror(), topic, known.generation()), memory);
             }
         });
-        state.write(records);
+        drift.record(records);
     }
 
     /** Does what a round decided; the result also has what the destination refused. */
@@ -71,7 +75,18 @@ final class ConfigWrites {
         List<Skipped> refusals = new ArrayList<>();
         List<String> due = round.due();
         for (int from = 0; from < due.size(); from += AT_ONCE) {
-            carryOut(round, due.subList(from, Math.min(from + AT_ONCE, due.size())), refusals);
+            List<String> topics = due.subList(from, Math.min(from + AT_ONCE, due.size()));
+            // The watch must not see the new expectation without the changes, nor the changes without the expectation.
+            synchronized (drift) {
+                drift.update(
+                        round.facts(),
+                        Set.copyOf(topics),
+                        (topic, before) -> new ConfigDrift(round.expected(topic), before.removals()));
+                carryOut(round, topics, refusals);
+                Set<String> rejected = refusals.stream().map(Skipped::name).collect(Collectors.toSet());
+                drift.replacing(topics.stream()
+                        .collect(Collectors.toMap(topic -> topic, topic -> round.replaced(topic, rejected))));
+            }
         }
         return round.with(refusals);
     }
@@ -130,6 +145,7 @@ final class ConfigWrites {
     }
 
     private void done(String topic, ConfigChange change, ConfigPlan plan) {
+
         LOG.info("mirror {}: topic {}: configs as at the source: {}", state.mirror(), topic, change);
         if (!plan.setBack().isEmpty()) {
             LOG.warn(

@@ -54,12 +54,7 @@ public record InheritedConfig(String key, String there, String here, List<String
                 .toList();
     }
 
-    /** Returns whether the destination retains less than the source although no operator chose that. */
-    public static boolean retainsLess(TopicConfigs source, TopicConfigs here, ConfigSettings settings) {
-        return RetentionConfigs.KEYS.stream().anyMatch(key -> isLess(source, here, settings, key));
-    }
-
-    /** Compares inherited values only. A topic's own config is synced or was set here on purpose; an excluded one may differ. */
+    /** Compares inherited values only. A topic's own config is synced or reported by {@link DriftWatch}; an excluded one may differ. */
     private static boolean isLess(TopicConfigs source, TopicConfigs here, ConfigSettings settings, String key) {
         return settings.takes(key)
                 && !settings.overrides().containsKey(key)

@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.configs.ConfigPlan;
 import io.kmirrord.daemon.sync.configs.ConfigReason;
 import io.kmirrord.daemon.sync.configs.ConfigSituation;
 import io.kmirrord.daemon.sync.configs.ConfigValues;
+import io.kmirrord.daemon.sync.configs.ExpectedConfigs;
 import io.kmirrord.daemon.sync.configs.InheritedConfig;
 import io.kmirrord.daemon.sync.configs.TimestampConfigs;
 import io.kmirrord.statemachine.diff.Difference;
@@ -59,9 +60,18 @@ public final class ConfigComparison {
                 && !plan.change().removed().contains(key)
                 && ConfigValues.same(plan.memory().set().get(key), own.get(key)));
         List<Difference> found = new ArrayList<>();
+        List<ExpectedConfigs.Harm> harms = ExpectedConfigs.of(
+                        now.source(), now.here(), now.settings(), plan.memory().origins())
+                .harms(now.here());
         for (String key : keys) {
             String name = now.topic() + " " + key;
             Note note = note(now, plan, followed, key, Optional.ofNullable(reported.get(name)));
+            for (ExpectedConfigs.Harm harm : harms) {
+                if (harm.key().equals(key)) {
+                    note = new Note(note.text() + " (" + harm.reason() + ")", false);
+                    break;
+                }
+            }
             found.add(Difference.of(Subject.CONFIGS, name, there.get(key), own.get(key), note.text(), note.intended()));
         }
         return found;
@@ -106,9 +116,9 @@ public final class ConfigComparison {
                                     : "not synced while no partition of the topic is MIRRORING"),
                     false);
         }
-        ConfigOrigins.Reversal reversal = plan.memory().origins().reversal();
-        if (reversal != null && reversal.sourceOwn().containsKey(key)) {
-            return new Note("each cluster keeps its own value since the mirror was reversed", true);
+        ConfigOrigins origins = plan.memory().origins();
+        if (ExpectedConfigs.isDeclaredForSource(key, now.source(), origins)) {
+            return new Note("topic.config." + key + " of the mirror that was reversed", true);
         }
         if (!now.settings().takes(key)) {
             return new Note(
@@ -117,6 +127,13 @@ public final class ConfigComparison {
                             : "never synced from a source",
                     true);
         }
-        return new Note("set on the destination and never synced from the source", true);
+        if (ConfigValues.same(now.source().effective(key), now.here().effective(key))) {
+            return new Note("the same value is in effect on both clusters", true);
+        }
+        ConfigOrigins.Reversal reversal = origins.reversal();
+        String cause = reversal != null && reversal.sourceOwn().containsKey(key)
+                ? "each cluster keeps its own value since the mirror was reversed"
+                : "set only on the destination";
+        return new Note(cause + "; to declare it, add the key to topic.properties.exclude", false);
     }
 }

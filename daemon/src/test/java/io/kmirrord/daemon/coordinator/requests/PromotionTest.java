@@ -113,6 +113,8 @@ final class PromotionTest {
         historyOnlyOnTheSource();
         site.configs.set("a", "retention.bytes", "1000");
         site.configs.set("a", "retention.ms", "1000");
+        site.states.configure(
+                "m", "source", Map.of("topic.properties.exclude", "retention.ms,retention.bytes"), List.of("a", "b.*"));
         RecordValue.Outcome outcome = promote();
         assertThat(outcome.done()).isTrue();
         assertThat(outcome.details().get(PromotionCheck.NOTES)).contains("topic a ", " 60 ");

@@ -107,6 +107,8 @@ final class LostBeginningsTest {
 
         site.configs.set("a", "retention.bytes", "1000");
         site.configs.set("a", "retention.ms", "1000");
+        site.states.configure(
+                "m", "source", Map.of("topic.properties.exclude", "retention.ms,retention.bytes"), List.of("a"));
         assertThat(Poll.until(
                         Duration.ofSeconds(10),
                         () -> reported("HISTORY_DELETED").isEmpty()))

@@ -52,7 +52,8 @@ final class ConfigSyncTest {
                     Map<String, UUID> found = new HashMap<>(ids);
                     found.keySet().retainAll(topics);
                     return CompletableFuture.completedFuture(found);
-                });
+                },
+                topics -> topics);
     }
 
     @BeforeEach
@@ -278,9 +279,9 @@ final class ConfigSyncTest {
         source.set("a", "retention.ms", "700000000");
         here.set("b", "retention.ms", "1000");
         assertThat(reasons(round()))
-                .as("a value of its own is followed, or its own")
-                .containsExactly("max.message.bytes INHERITED_LESS");
-        settings(2, Map.of("topic.config.max.message.bytes", "2000000"));
+                .as("a value of its own is followed, or reported by topic")
+                .containsExactly("max.message.bytes INHERITED_LESS", "b RETAINS_LESS");
+        settings(2, Map.of("topic.config.max.message.bytes", "2000000", "topic.properties.exclude", "retention.ms"));
         assertThat(round()).isEmpty();
     }
 

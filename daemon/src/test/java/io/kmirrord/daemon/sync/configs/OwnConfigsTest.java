@@ -24,12 +24,16 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The config syncs of two clusters that mirror one topic in turn. */
 final class OwnConfigsTest {
     private static final UUID ID = new UUID(1, 1);
     private static final String RETENTION = "retention.ms";
+    private static final String POLICY = "cleanup.policy";
     private static final long TWO_DAYS_MS = 2 * 86_400_000L;
 
     private final AtomicLong clock = new AtomicLong(1_000_000);
@@ -102,7 +106,8 @@ final class OwnConfigsTest {
                             () -> other().configs,
                             this::former,
                             configs,
-                            topics -> CompletableFuture.completedFuture(Map.of("t", ID)))
+                            topics -> CompletableFuture.completedFuture(Map.of("t", ID)),
+                            topics -> topics)
                     .rounds().now().stream().map(Skipped::reason).toList();
         }
 
@@ -135,7 +140,9 @@ final class OwnConfigsTest {
         west.follow();
         assertThat(west.settled()).isEqualTo(ofWest);
         assertThat(west.origins().hasOwnRetention()).isTrue();
-        assertThat(west.round()).containsExactly("OWN_RETENTION");
+        assertThat(west.round())
+                .as("the larger batches of east are not declared")
+                .containsExactly("OWN_RETENTION", "BREAKS_CLIENTS");
 
         east.follow();
         assertThat(east.settled()).isEqualTo(ofEast);
@@ -165,6 +172,74 @@ final class OwnConfigsTest {
         west.follow();
         assertThat(west.settled()).isEqualTo(Map.of(RETENTION, "-1"));
         assertThat(west.origins().hasOwnRetention()).isTrue();
+    }
+
+    @Test
+    void compactionThatWasEnabledAfterTheFailoverAppliesWithoutDelay() {
+        east.create(true);
+        east.round();
+        east.configs.set("t", POLICY, "compact");
+        west.follow();
+
+        assertThat(west.round()).isEmpty();
+        assertThat(west.configs.own("t")).isEqualTo(Map.of(POLICY, "compact"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            value = {"delete", "unset"},
+            nullValues = "unset")
+    void compactionThatWasDisabledEndsWithoutDelayAndTheRetentionWaits(@Nullable String policy) {
+        west.configs.set("t", POLICY, "compact");
+        east.configs.set("t", POLICY, "compact");
+        east.create(true);
+        east.round();
+        east.configs.set("t", POLICY, policy);
+        west.follow();
+        west.round();
+
+        assertThat(west.configs.own("t")).containsEntry(RETENTION, "-1").doesNotContainEntry(POLICY, "compact");
+        assertThat(west.round()).containsExactly("OWN_RETENTION", "SHRINK_DELAYED");
+        assertThat(west.settled()).isEqualTo(east.configs.own("t"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            value = {"9000", "-1", "unset"},
+            nullValues = "unset")
+    void aRetentionThatIsRaisedLaterIsFollowed(@Nullable String raised) {
+        west.configs.set("t", RETENTION, "5000");
+        east.create(true);
+        east.settled();
+        east.configs.set("t", RETENTION, "1000");
+        west.follow();
+        assertThat(west.settled()).isEqualTo(Map.of(RETENTION, "5000"));
+
+        east.configs.set("t", RETENTION, raised);
+        assertThat(west.round()).containsExactly("OWN_RETENTION");
+        assertThat(west.settled()).isEqualTo(east.configs.own("t"));
+    }
+
+    @Test
+    void compactionThatWasSetOnTheMirrorTopicIsReportedAndDoesNotReachTheOnlyCompleteLog() {
+        east.create(true);
+        east.configs.set("t", POLICY, "compact");
+        east.round();
+        west.follow();
+
+        assertThat(west.settled()).isEmpty();
+        assertThat(west.round()).containsExactly("RETAINS_LESS");
+    }
+
+    @Test
+    void aLongerRetentionThatWasDeclaredForTheOtherClusterIsNoFinding() {
+        east.define(Map.of("topic.config.retention.ms", "-1"));
+        east.create(true);
+        east.round();
+        west.follow();
+
+        assertThat(west.settled()).isEmpty();
+        assertThat(west.round()).isEmpty();
     }
 
     @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Subject;
+import io.kmirrord.statemachine.settings.ExcludedUsers;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class AccountComparisonTest {
@@ -33,9 +35,10 @@ final class AccountComparisonTest {
         Map<String, List<String>> source = Map.of(
                 "ada", List.of("SCRAM-SHA-256", "SCRAM-SHA-512"), "bob", List.of("SCRAM-SHA-512"), "eve", List.of("x"));
         Map<String, List<String>> here = Map.of("ada", List.of("SCRAM-SHA-256"), "eve", List.of("x"));
-        assertThat(UserComparison.of(source, here))
+        assertThat(UserComparison.of(source, here, new ExcludedUsers(Set.of("bob"))))
                 .containsExactly(
                         Difference.of(Subject.USERS, "ada", "SCRAM-SHA-256, SCRAM-SHA-512", "SCRAM-SHA-256", "", false),
-                        Difference.of(Subject.USERS, "bob", "SCRAM-SHA-512", null, "", false));
+                        Difference.of(
+                                Subject.USERS, "bob", "SCRAM-SHA-512", null, "users.exclude of the mirror", true));
     }
 }

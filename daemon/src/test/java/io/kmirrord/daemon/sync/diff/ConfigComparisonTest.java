@@ -87,8 +87,8 @@ final class ConfigComparisonTest {
                 .containsExactly(
                         "not synced: topic.properties.exclude",
                         "never synced from a source",
-                        "set on the destination and never synced from the source");
-        assertThat(differences()).allMatch(Difference::intended);
+                        "set only on the destination; to declare it, add the key to topic.properties.exclude");
+        assertThat(differences()).extracting(Difference::intended).containsExactly(true, true, false);
         overrides = Map.of("segment.bytes", "1048576");
         source = Map.of();
         here = Map.of("segment.bytes", "1048576");

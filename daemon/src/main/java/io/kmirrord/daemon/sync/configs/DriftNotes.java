@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.sync.configs;
+
+import io.kmirrord.daemon.sync.configs.ExpectedConfigs.Harm;
+import io.kmirrord.statemachine.view.ConfigDrift.Removal;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Reports about the undeclared configs of one mirror topic. Immutable; pure. */
+record DriftNotes(String mirror, String topic) {
+    /** Returns at most one item for each reason. */
+    List<Skipped> of(List<Harm> harms, List<Removal> removals, RecordValue.ConfigSync memory) {
+        List<Skipped> items = new ArrayList<>();
+        for (ConfigReason reason : List.of(ConfigReason.RETAINS_LESS, ConfigReason.BREAKS_CLIENTS)) {
+            String text = harms.stream()
+                    .filter(harm -> harm.reason() == reason)
+                    .map(harm -> text(harm, memory))
+                    .collect(Collectors.joining(". It also "));
+            if (!text.isEmpty()) {
+                items.add(new Skipped("topic", topic, reason.name(), text));
+            }
+        }
+        // While a short retention is in effect, HISTORY_DELETED counts what it has deleted.
+        List<Removal> shown = removals.stream()
+                .filter(one -> one.compacts() || one.endedMs() > 0)
+                .toList();
+        if (!shown.isEmpty()) {
+            items.add(new Skipped("topic", topic, ConfigReason.RECORDS_REMOVED.name(), text(shown)));
+        }
+        return items;
+    }
+
+    private String text(Harm harm, RecordValue.ConfigSync memory) {
+        String effect = switch (harm.effect()) {
+            case DELETES -> "deletes records that the source retains";
+            case COMPACTS -> "compacts records that the source retains";
+            case BREAKS_CLIENTS -> "would reject or alter writes after a failover";
+        };
+        String value = harm.expected().contains(",") || harm.expected().isEmpty()
+                ? "[" + harm.expected() + "]"
+                : harm.expected();
+        String repair = "`kafka-configs.sh --alter --topic " + topic + " --add-config " + harm.key() + "=" + value
+                + "` on the destination";
+        String cause = memory.shrinks().containsKey(harm.key())
+                ? ". The source's change is delayed: revert it on the source, or apply it with "
+                : ". Run ";
+        return "has " + harm.key() + "=" + harm.value() + " instead of " + harm.expected()
+                + " on the destination, which " + effect + cause + repair + "; to accept the difference, add "
+                + harm.key() + " to topic.properties.exclude";
+    }
+
+    private String text(List<Removal> removals) {
+        String topics = mirror + " --topics " + topic;
+        return "may lack records that the source has, because of "
+                + removals.stream()
+                        .map(one -> one.key() + "=" + one.value())
+                        .distinct()
+                        .collect(Collectors.joining(" and "))
+                + " on the destination. "
+                + (removals.stream().allMatch(one -> one.endedMs() > 0) ? "Run" : "Once RETAINS_LESS has ended, run")
+                + " `mirrorctl verify " + topics
+                + "`, which ends this finding if no record is missing. Otherwise, while the source is"
+                + " reachable and the active cluster, replicate the topic from scratch: mirrorctl stop " + topics
+                + "; kafka-topics.sh --delete --topic " + topic + " on the destination; mirrorctl start " + topics;
+    }
+}
