@@ -42,7 +42,7 @@ final class VendorBuildIT {
                 "the new process responds",
                 () -> cluster.hello(1).brokerVersion().equals("8.4.0-ccs"));
         assertThat(cluster.hello(1).adapter()).isEqualTo("4.4");
-        assertThat(cluster.kafka().node(1).logTail(5_000)).contains("8.4.0-ccs is treated as Apache Kafka 4.4");
+        assertThat(cluster.kafka().node(1).logFile()).content().contains("8.4.0-ccs is treated as Apache Kafka 4.4");
         try (Producer<String, String> producer = Clients.plain(cluster.kafka().bootstrapServers(), "all")) {
             assertThatThrownBy(() -> Clients.send(producer, "mirrored", 0, "rejected"))
                     .hasStackTraceContaining("PolicyViolationException");
