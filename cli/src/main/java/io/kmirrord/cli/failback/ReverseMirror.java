@@ -11,11 +11,13 @@ import io.kmirrord.cli.plan.PrefixedPatterns;
 import io.kmirrord.cli.plan.RestorePlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
@@ -84,7 +86,7 @@ public record ReverseMirror(
                 .orElse(List.of());
         TopicPatterns includes = includes(direction, followed);
         TopicPatterns excludes =
-                Patterns.parse(forward.map(mirror -> excludes(direction, pairs, mirror, existing, includes))
+                Patterns.parse(forward.map(mirror -> excludes(direction, pairs, mirror, existing, includes, notes))
                         .orElse(List.of()));
         if (existing.isPresent()) {
             requireNotExcluded(direction, existing.get(), error);
@@ -181,7 +183,10 @@ public record ReverseMirror(
         List<String> includes = new ArrayList<>(followed);
         includes.removeIf(Names::isTopic);
         TopicPatterns patterns = Patterns.parse(includes);
-        direction.topics().stream().filter(topic -> !patterns.matches(topic)).forEach(includes::add);
+        direction.pending().stream()
+                .filter(topic -> !patterns.matches(topic.sourceName()) || Names.isTooling(topic.name()))
+                .map(MirrorTopic::sourceName)
+                .forEach(includes::add);
         return Patterns.parse(includes);
     }
 
@@ -249,7 +254,8 @@ public record ReverseMirror(
             MirrorPairs pairs,
             MirrorSnapshot forward,
             Optional<MirrorSnapshot> existing,
-            TopicPatterns includes) {
+            TopicPatterns includes,
+            List<String> notes) {
         TopicNames back = forward.topicNames().reversed();
         Set<String> own = new HashSet<>();
         pairs.topicsOf(forward, existing).forEach(topic -> own.add(forward.sourceName(topic)));
@@ -261,7 +267,8 @@ public record ReverseMirror(
                 .filter(topic -> back.source(topic)
                         .filter(direction.active().existing()::containsKey)
                         .isEmpty())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        existing.ifPresent(mirror -> localTopics(mirror).forEach(absent::add));
         List<String> converted = converted(forward, forward.definition().excludes());
         List<String> inherited = originals(converted, forward, existing, RecordValue.Mirror::excludes).stream()
                 // Only the operator excludes a topic of the pair itself.
@@ -275,7 +282,32 @@ public record ReverseMirror(
                         mirrored(direction.returned())
                                 .filter(topic -> back.source(topic).isPresent() && !absent.contains(topic)))
                 .filter(topic -> !own.contains(topic) && includes.matches(topic) && !excluded.matches(topic));
-        return Stream.concat(inherited.stream(), foreign.sorted()).distinct().toList();
+        Set<String> known = mirrored(direction.returned()).collect(Collectors.toSet());
+        List<String> local = localTopics(forward)
+                .flatMap(topic -> back.local(topic).stream())
+                .filter(topic -> !own.contains(topic)
+                        && !known.contains(topic)
+                        && includes.matches(topic)
+                        && !excluded.matches(topic))
+                .toList();
+        if (!local.isEmpty()) {
+            notes.add("the reverse mirror excludes these topics, which "
+                    + direction.active().name() + " already had as the standby: " + Texts.some(local)
+                    + "; to replicate one, run `mirrorctl config --remove-exclude` on that mirror");
+        }
+        return Stream.concat(
+                        inherited.stream(),
+                        Stream.concat(foreign, local.stream()).sorted())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the matching topics that the mirror's destination had of its own while it was the standby. */
+    private static Stream<String> localTopics(MirrorSnapshot mirror) {
+        return mirror.notSynced().values().stream()
+                .flatMap(report -> report.skipped().stream())
+                .filter(one -> one.reason().equals(SkipReasons.LOCAL_TOPIC))
+                .map(Skipped::name);
     }
 
     private static Stream<String> mirrored(Side side) {

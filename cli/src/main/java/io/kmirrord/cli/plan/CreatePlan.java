@@ -5,7 +5,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -50,8 +50,7 @@ public record CreatePlan(String mirror, Map<String, String> config, TopicPattern
         });
         // Above whatever a deleted mirror of the same name left behind, should this host's clock be late.
         var since = Math.max(stamp.nowMs(), view.highestGeneration(mirror) + 1);
-        var definition =
-                new RecordValue.Mirror(config, includes.texts(), excludes.texts(), null, since, false, stamp.nowMs());
+        var definition = Editions.created(config, includes.texts(), excludes.texts(), since, stamp.nowMs());
         List<StateRecord> records = List.of(
                 stamp.operation(mirror, "create", includes.texts()),
                 MirrorEdits.revision(view, mirror, definition, stamp));

@@ -63,7 +63,8 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
                 present.sourceClusterId(),
                 present.sinceGeneration(),
                 true,
-                stamp.nowMs());
+                stamp.nowMs(),
+                present.edition());
         var records = new ArrayList<StateRecord>();
         records.add(stamp.operation(mirror, "delete", List.of()));
         records.addAll(OpenRequests.withdrawn(view, mirror));

@@ -32,7 +32,8 @@ final class MirrorEdits {
                 present.sourceClusterId(),
                 present.sinceGeneration(),
                 present.deleted(),
-                nowMs);
+                nowMs,
+                present.edition());
     }
 
     /** Returns a definition with other settings, which are checked, and patterns, which are such. */
@@ -60,7 +61,8 @@ final class MirrorEdits {
                 present.sourceClusterId(),
                 present.sinceGeneration(),
                 present.deleted(),
-                nowMs);
+                nowMs,
+                present.edition());
     }
 
     /**

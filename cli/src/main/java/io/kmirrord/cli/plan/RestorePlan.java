@@ -44,7 +44,8 @@ public record RestorePlan(String mirror, List<String> redundant, List<String> fo
                 present.sourceClusterId(),
                 present.sinceGeneration(),
                 false,
-                stamp.nowMs());
+                stamp.nowMs(),
+                present.edition());
         return new Plan(List.of(), List.of(MirrorEdits.revision(view, mirror, restored, stamp)), List.of(), List.of());
     }
 

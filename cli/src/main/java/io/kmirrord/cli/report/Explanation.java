@@ -2,6 +2,7 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,12 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
             return new Finding(
                     "mirror " + mirror + " excludes topic " + topic + " with pattern " + excluded.get(),
                     "mirrorctl config " + mirror + " --remove-exclude '" + excluded.get() + "'");
+        }
+        if (Editions.skipsAsTooling(definition, topic)) {
+            return new Finding(
+                    "topic " + topic + " belongs to a tool of the source cluster, so mirror " + mirror
+                            + " replicates it only by name",
+                    start);
         }
         if (matching(definition.started(), topic).isPresent()) {
             return new Finding(

@@ -86,7 +86,8 @@ final class RoundTripTest {
                     source.name + "-id",
                     before.sinceGeneration(),
                     false,
-                    ++now);
+                    ++now,
+                    0);
             view.apply(new StateRecord(new RecordKey.Mirror(mirror, view.revision(mirror) + 1, "start"), after));
             TopicPatterns excluded = Patterns.parse(after.excludes());
             topics.stream()

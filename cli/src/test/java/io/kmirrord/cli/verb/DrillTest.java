@@ -40,7 +40,7 @@ final class DrillTest {
         return new StateRecord(
                 new RecordKey.Mirror("west", view.revision("west") + 1, "daemon"),
                 new RecordValue.Mirror(
-                        Map.of("source.profile", "west"), includes, List.of(), started, "west-id", 1, false, 1));
+                        Map.of("source.profile", "west"), includes, List.of(), started, "west-id", 1, false, 1, 0));
     }
 
     /** Grants starts as a coordinator does for a stopped mirror: the names replace the started patterns. */

@@ -72,7 +72,8 @@ final class FailbackCommandTest extends FailedOverClusters {
                         "west-id",
                         1,
                         false,
-                        1)));
+                        1,
+                        0)));
         stopped(east, "dr", "west.payments", 5, STOP_EPOCH);
         west.topics.put("payments", Samples.facts("west.payments", 1));
         west.offsets.put(new TopicPartition("payments", 0), new LogOffsets(0, 107, -1));

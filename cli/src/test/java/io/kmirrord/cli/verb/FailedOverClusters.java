@@ -60,7 +60,7 @@ abstract class FailedOverClusters {
         List<String> patterns = List.of("orders.*");
         cluster.state.seed(new StateRecord(
                 new RecordKey.Mirror(mirror, 1, "op-0"),
-                new RecordValue.Mirror(config, patterns, List.of(), patterns, sourceId, 1, false, 1)));
+                new RecordValue.Mirror(config, patterns, List.of(), patterns, sourceId, 1, false, 1, 0)));
     }
 
     void defineReverse(int revision, List<String> excludes) {
@@ -68,7 +68,7 @@ abstract class FailedOverClusters {
         west.state.seed(new StateRecord(
                 new RecordKey.Mirror("east", revision, "op-0"),
                 new RecordValue.Mirror(
-                        Map.of("source.profile", "east"), patterns, excludes, patterns, "east-id", 1, false, 1)));
+                        Map.of("source.profile", "east"), patterns, excludes, patterns, "east-id", 1, false, 1, 0)));
     }
 
     static void stopped(FakeCluster cluster, String mirror, String topic, int lme, int stopEpoch) {

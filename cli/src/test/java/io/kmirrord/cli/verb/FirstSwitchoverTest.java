@@ -43,7 +43,15 @@ final class FirstSwitchoverTest {
                 new StateRecord(
                         new RecordKey.Mirror("west", 1, "op-0"),
                         new RecordValue.Mirror(
-                                Map.of("source.profile", "west"), topics, List.of(), topics, "west-id", 1, false, 1)),
+                                Map.of("source.profile", "west"),
+                                topics,
+                                List.of(),
+                                topics,
+                                "west-id",
+                                1,
+                                false,
+                                1,
+                                0)),
                 Samples.desired("west", "orders", Desired.MIRRORING));
         List.of(east, west).forEach(cluster -> cluster.topics.put("orders", Samples.facts("orders", 1)));
         Surveys.coordinate(east);

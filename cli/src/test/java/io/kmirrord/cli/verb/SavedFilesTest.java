@@ -131,7 +131,7 @@ final class SavedFilesTest {
         Map<String, String> config = Map.of("source.profile", "west", "topic.config.retention.ms", "7d");
         cluster.state.seed(new StateRecord(
                 new RecordKey.Mirror("west", 1, "op"),
-                new RecordValue.Mirror(config, List.of(), List.of(), List.of(), "", 0, false, 0)));
+                new RecordValue.Mirror(config, List.of(), List.of(), List.of(), "", 0, false, 0, 0)));
         assertThat(MirrorSettings.usable(config)).isPresent();
         ok(cluster.run("config", "west", "--set", "fetch.bytes.per.second=1000"));
         assertThat(stored()).containsAllEntriesOf(config);

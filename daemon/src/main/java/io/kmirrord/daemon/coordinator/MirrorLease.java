@@ -20,6 +20,7 @@ import io.kmirrord.daemon.coordinator.topics.StartJob;
 import io.kmirrord.daemon.coordinator.watch.FewerReplicas;
 import io.kmirrord.daemon.coordinator.watch.InSyncCheck;
 import io.kmirrord.daemon.coordinator.watch.LineageWatch;
+import io.kmirrord.daemon.coordinator.watch.LocalTopics;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.coordinator.watch.MissingUsers;
 import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
@@ -138,6 +139,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         for (PeriodicCheck<?> check : List.of(
                 new PeriodicCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls)),
                 new PeriodicCheck<>(calls, FewerReplicas.SUBJECT, new FewerReplicas(calls)),
+                new PeriodicCheck<>(calls, LocalTopics.SUBJECT, new LocalTopics(calls)),
                 new PeriodicCheck<>(calls, MissingUsers.SUBJECT, new MissingUsers(calls)),
                 new PeriodicCheck<>(calls, SourceWrites.SUBJECT, new SourceWrites(calls)))) {
             topics.after(FIRST, regular("check of " + check.subject(), check::run));

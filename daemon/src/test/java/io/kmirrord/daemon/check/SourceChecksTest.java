@@ -134,7 +134,7 @@ final class SourceChecksTest {
     void theSourceMustBeTheClusterThatTheMirrorWasStartedWith() {
         topic.put(
                 new RecordKey.Mirror("m", 1, "op"),
-                new RecordValue.Mirror(Map.of(), List.of(), List.of(), List.of(), "first", 0, false, 0));
+                new RecordValue.Mirror(Map.of(), List.of(), List.of(), List.of(), "first", 0, false, 0, 0));
         listen();
         ask("r", 3, "source.profile", "west", 2_000);
         assertThat(answer("r").done()).isFalse();

@@ -30,6 +30,7 @@ public final class FakeDestination implements DestinationAccess {
     private Map<Integer, Undrained> undrained = Map.of();
     private Set<Integer> fenced = Set.of();
     private Set<Integer> silent = Set.of();
+    private int defaultReplicas = 1;
     private Consumer<Topic> deleted = topic -> {};
     private CompletableFuture<Void> deletionResponse = CompletableFuture.completedFuture(null);
 
@@ -205,5 +206,14 @@ public final class FakeDestination implements DestinationAccess {
     public synchronized CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas) {
         preferred.add(Map.copyOf(replicas));
         return CompletableFuture.completedFuture(null);
+    }
+
+    public synchronized void defaultReplicas(int factor) {
+        defaultReplicas = factor;
+    }
+
+    @Override
+    public synchronized CompletableFuture<Integer> defaultReplicationFactor(int broker) {
+        return CompletableFuture.completedFuture(defaultReplicas);
     }
 }

@@ -15,6 +15,9 @@ public final class SkipReasons {
     /** The destination deleted records that the source has, by a config that the mirror's settings do not declare. */
     public static final String HISTORY_DELETED = "HISTORY_DELETED";
 
+    /** The destination had a matching topic of its own while it was the standby. */
+    public static final String LOCAL_TOPIC = "LOCAL_TOPIC";
+
     /** The reasons of the items that count the records that only the source has. */
     public static final Set<String> SOURCE_ONLY = Set.of(OLDER_ON_SOURCE, HISTORY_DELETED);
 
@@ -40,6 +43,8 @@ public final class SkipReasons {
             "UNSUPPORTED_KEY",
             // Logs.
             OLDER_ON_SOURCE,
+            // Topics.
+            LOCAL_TOPIC,
             // ACLs.
             "ADDRESS_RANGE",
             "DENY_DAEMONS",

@@ -309,6 +309,7 @@ public final class StateCodec {
             // Earlier releases followed every pattern of a mirror once anything of it was started.
             boolean begun = !value.path("sourceClusterId").isNull();
             value.putIfAbsent("started", begun ? includes : MAPPER.createArrayNode());
+            value.putIfAbsent("edition", IntNode.valueOf(0));
         }
         if (value.has("confirmCut") && value.has("desired")) {
             value.putIfAbsent("seenEnds", MAPPER.createObjectNode());

@@ -11,6 +11,11 @@ public final class Names {
     private static final Pattern PRINCIPAL = Pattern.compile("[a-zA-Z0-9]+:(\\*|[\\p{L}\\p{N}._:@=,/ -]+)");
     private static final String INTERNAL_PREFIX = "__";
 
+    /** Cruise Control, Confluent's monitoring and MirrorMaker 2. Not Connect, ksqlDB or schemas: applications need their state. */
+    private static final Pattern TOOLING = Pattern.compile("strimzi[.]cruisecontrol[.].+"
+            + "|_confluent-(metrics|monitoring|telemetry-metrics|controlcenter-.+)|_confluent_balancer_.+"
+            + "|mm2-(configs|offsets|status|offset-syncs)[.].+[.]internal");
+
     private Names() {}
 
     /**
@@ -60,6 +65,11 @@ public final class Names {
     /** Returns whether a topic is internal, Kafka's or ours, and so never mirrored. */
     public static boolean isInternal(String topic) {
         return topic.startsWith(INTERNAL_PREFIX);
+    }
+
+    /** Returns whether a topic belongs to a tool that describes one cluster, and would mislead the same tool on another. */
+    public static boolean isTooling(String topic) {
+        return TOOLING.matcher(topic).matches();
     }
 
     private static boolean isDots(String name) {

@@ -70,6 +70,7 @@ public sealed interface RecordValue
      * @param started patterns of {@code includes} that were started: only topics that match them start by themselves
      * @param sinceGeneration desired states and states of an earlier generation belong to a deleted mirror of the same name
      * @param deleted nothing of the mirror is visible any more
+     * @param edition see {@link Editions}
      */
     record Mirror(
             Map<String, String> config,
@@ -79,7 +80,8 @@ public sealed interface RecordValue
             @Nullable String sourceClusterId,
             long sinceGeneration,
             boolean deleted,
-            long atMs)
+            long atMs,
+            int edition)
             implements RecordValue {
         public Mirror {
             config = Map.copyOf(config);
@@ -105,7 +107,8 @@ public sealed interface RecordValue
                     sourceClusterId,
                     sinceGeneration,
                     deleted,
-                    atMs);
+                    atMs,
+                    0);
         }
     }
 

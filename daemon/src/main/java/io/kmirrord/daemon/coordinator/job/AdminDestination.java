@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -39,6 +40,7 @@ import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 
 /**
@@ -189,6 +191,15 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain) implements De
                                 .handle((answer, problem) -> answer == null ? null : found.put(partition, answer)))
                         .toArray(CompletableFuture[]::new))
                 .thenApply(all -> found);
+    }
+
+    @Override
+    public CompletableFuture<Integer> defaultReplicationFactor(int broker) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
+        return Answers.future(admin.describeConfigs(List.of(resource)).all())
+                .thenApply(configs -> Integer.valueOf(Objects.requireNonNull(configs.get(resource))
+                        .get("default.replication.factor")
+                        .value()));
     }
 
     @Override

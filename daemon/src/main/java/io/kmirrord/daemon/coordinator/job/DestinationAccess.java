@@ -40,6 +40,9 @@ public interface DestinationAccess {
     /** Requests the names of all topics that our principal may describe, by id. */
     CompletableFuture<Map<UUID, String>> topicNames();
 
+    /** Requests {@code default.replication.factor} of a running broker. */
+    CompletableFuture<Integer> defaultReplicationFactor(int broker);
+
     CompletableFuture<Void> createPartitions(String topic, int total);
 
     CompletableFuture<Void> deleteTopic(UUID id);

@@ -124,7 +124,8 @@ record DiscoveryWrites(
     private List<String> start(List<SourceTopic> create) {
         List<SourceTopic> all = new ArrayList<>(plan.start());
         all.addAll(create);
-        SourceConfigs configs = SourceConfigs.read(calls, settings.configs(), all);
+        SourceConfigs configs =
+                SourceConfigs.read(calls, settings.configs(), all).withReplicas(calls, facts.definition(), settings);
         configs.failed()
                 .forEach((topic, why) -> notes.topic(topic, new Refusal(Refusal.Code.SOURCE_CONFIGS_UNREADABLE, why)));
         long now = calls.nowMs();
@@ -135,22 +136,22 @@ record DiscoveryWrites(
         List<String> started = new ArrayList<>();
         Map<String, CreateTopic> retries = new HashMap<>();
         for (SourceTopic topic : plan.start()) {
-            Map<String, String> own = configs.configs().get(topic.name());
-            if (own != null) {
+
+            if (configs.configs().containsKey(topic.name())) {
                 records.add(TopicWrites.desired(
                         calls.mirror(), topic, "discovery-" + generation, found, LocalRecords.NONE, Map.of(), now));
-                retries.put(topic.name(), TopicWrites.creation(calls.mirror(), topic, generation, settings, own));
+                retries.put(topic.name(), TopicWrites.creation(calls.mirror(), topic, generation, settings, configs));
                 started.add(topic.name());
             }
         }
         for (SourceTopic topic : create) {
-            Map<String, String> own = configs.configs().get(topic.name());
+
             DesiredTopic watched = facts.own().get(topic.name());
-            if (own != null && watched != null) {
+            if (configs.configs().containsKey(topic.name()) && watched != null) {
                 retries.put(
                         topic.name(),
                         TopicWrites.creation(
-                                calls.mirror(), topic, watched.desired().generation(), settings, own));
+                                calls.mirror(), topic, watched.desired().generation(), settings, configs));
             }
         }
         if (calls.facts().filter(DiscoveryPlan::mirrors).isEmpty()) {

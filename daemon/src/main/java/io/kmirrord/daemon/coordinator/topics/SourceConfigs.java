@@ -14,7 +14,10 @@ import io.kmirrord.daemon.sync.configs.RetentionConfigs;
 import io.kmirrord.daemon.sync.configs.TimestampConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.settings.ConfigSettings;
+import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.Editions;
+import io.kmirrord.statemachine.view.RecordValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,15 +31,20 @@ import org.jspecify.annotations.Nullable;
  * @param configs those that a topic here can have, by topic
  * @param failed why those of others could not be read
  * @param retention how the retention of the new topics relates to the source's, for operators; empty if nothing needs saying
+ * @param replicas replication factors of the topics that do not get the setting {@code replication.factor}
  */
-record SourceConfigs(Map<String, Map<String, String>> configs, Map<String, String> failed, String retention) {
+record SourceConfigs(
+        Map<String, Map<String, String>> configs,
+        Map<String, String> failed,
+        String retention,
+        Map<String, Short> replicas) {
 
     /** Reads; blocks. */
     static SourceConfigs read(MirrorCalls calls, ConfigSettings settings, List<SourceTopic> topics) {
         Map<String, Map<String, String>> configs = new HashMap<>();
         Map<String, String> failed = new HashMap<>();
         if (topics.isEmpty()) {
-            return new SourceConfigs(configs, failed, "");
+            return new SourceConfigs(configs, failed, "", Map.of());
         }
         TopicConfigs here = here(calls);
         Map<String, String> defaults = here == null ? Map.of() : here.inherited();
@@ -62,7 +70,29 @@ record SourceConfigs(Map<String, Map<String, String>> configs, Map<String, Strin
                 failed.put(name, "its configs cannot be read on the source: " + why(answer, problem));
             }
         }
-        return new SourceConfigs(configs, failed, notes.text());
+        return new SourceConfigs(configs, failed, notes.text(), Map.of());
+    }
+
+    /** Adds the replication factors; blocks. A topic rather waits than is created with too few replicas. */
+    SourceConfigs withReplicas(MirrorCalls calls, RecordValue.Mirror definition, MirrorSettings settings) {
+        if (configs.isEmpty() || !Editions.followsReplicationFactor(definition)) {
+            return this;
+        }
+        try {
+            return new SourceConfigs(
+                    configs,
+                    failed,
+                    retention,
+                    ReplicationFactors.choose(calls, configs.keySet(), settings.ignoredNodes()));
+        } catch (NoAnswerException e) {
+            Map<String, String> all = new HashMap<>(failed);
+            configs.keySet()
+                    .forEach(topic -> all.put(
+                            topic,
+                            "cannot choose the replication factor of '" + topic + "': " + e.getMessage()
+                                    + "; retry, or set replication.factor on the mirror"));
+            return new SourceConfigs(Map.of(), all, "", Map.of());
+        }
     }
 
     /** Returns the details of an outcome. */

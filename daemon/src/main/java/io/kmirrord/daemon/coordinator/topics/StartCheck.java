@@ -21,6 +21,7 @@ import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -57,8 +58,8 @@ public final class StartCheck {
             SourceAdmin admin) {
         MirrorState state = new MirrorState(parts.topic(), parts.writer(), key.mirror(), parts.nodeId(), parts.nowMs());
         SourceCalls source = new SourceCalls(new CheckedSource(listing, admin, parts.source()), state);
-        RecordValue.Mirror proposed = new RecordValue.Mirror(
-                request.config(), request.includes(), request.excludes(), null, 0, false, state.nowMs());
+        RecordValue.Mirror proposed =
+                Editions.created(request.config(), request.includes(), request.excludes(), 0, state.nowMs());
         this.calls = new MirrorCalls(parts, state, source, heartbeats, Optional.of(proposed));
         this.key = key;
         this.request = request;

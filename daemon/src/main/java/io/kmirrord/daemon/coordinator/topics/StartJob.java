@@ -157,12 +157,19 @@ public final class StartJob {
                 "cannot describe the destination's topics",
                 () -> calls.parts().destination().describe(names));
         SourceTopics source = listed.mirroredAs(there.topics(), DestinationAccess.Topic::id);
-        Set<String> existing = there.topics().keySet();
+        Set<String> replaced = new HashSet<>(there.topics().keySet());
         if (request.replaceEmpty()) {
             there = new TopicReplacement(calls).withoutEmpty(there, source);
         }
-        StartPlan.Decision decision =
-                StartPlan.of(facts, request, start.scope(), source, there.topics(), unfit(there, request));
+        replaced.removeAll(there.topics().keySet());
+        StartPlan.Decision decision = StartPlan.of(
+                facts,
+                request,
+                start.scope(),
+                source,
+                there.topics(),
+                unfit(there, request),
+                moved(start, source, there));
         if (decision.refusal() != null) {
             throw new RefusedException(decision.refusal());
         }
@@ -180,7 +187,7 @@ public final class StartJob {
                 new ProducerIdJob(calls, nodes, request.expiresMs()).check(source.clusterId());
             }
             records(start, facts, source, plan, consent, chosen, Set.of()).forEach(Claims::requireFit);
-            return preview(start, plan, loss, consent, existing);
+            return preview(start, plan, loss, consent, replaced);
         }
         if (loss != null) {
             throw new RefusedException(loss, consent.details());
@@ -189,7 +196,16 @@ public final class StartJob {
             // The last check, as it is the only one that leaves something behind.
             new ProducerIdJob(calls, nodes, request.expiresMs()).run(source.clusterId());
         }
-        return write(start, source, plan, consent, chosen);
+        return write(start, source, plan, consent, chosen, replaced);
+    }
+
+    private Set<String> moved(Start start, SourceTopics source, DestinationAccess.Described there) {
+        if (!start.request().includes().isEmpty()) {
+            return Set.of();
+        }
+        boolean mayWait = !expiresWithin(TO_BEGIN, start.request());
+        return MovedTopics.find(calls, start.facts(), start.scope().topics(source), there.topics(), mayWait)
+                .orElseThrow(NotYetException::new);
     }
 
     private Start parse(RecordKey.Request key, DaemonRequest.StartRequest request, MirrorFacts facts) {
@@ -279,24 +295,27 @@ public final class StartJob {
 
     /** A missing confirmation is part of the result, because a dry run is how operators learn what to confirm. */
     private RecordValue.Outcome preview(
-            Start start, StartPlan plan, @Nullable Refusal loss, StartConsent consent, Set<String> existing) {
+            Start start, StartPlan plan, @Nullable Refusal loss, StartConsent consent, Set<String> replaced) {
         LocalRecords local = consent.local();
-        SourceConfigs configs = SourceConfigs.read(calls, start.settings().configs(), plan.create());
+        SourceConfigs configs = configs(start, plan);
         // Existing topics too, because the bridge fences only those that it would create.
         List<CreateTopic> creations = plan.start().stream()
                 .filter(topic -> !configs.failed().containsKey(topic.name()))
-                .map(topic -> creation(start, topic, configs.configs().getOrDefault(topic.name(), Map.of())))
+                .map(topic -> creation(start, topic, configs))
                 .toList();
-        TopicCreation.Validation validation = TopicCreation.validate(
-                calls.parts().controller(), creations, start.request().replaceEmpty() ? existing : Set.of());
+        TopicCreation.Validation validation =
+                TopicCreation.validate(calls.parts().controller(), creations, replaced);
         Map<String, String> failed = new HashMap<>(configs.failed());
         failed.putAll(validation.failed());
         StartReport report = report(start, plan, failed);
+        report.drops(new TopicReplacement(calls).droppedConfigs(creations, replaced));
         Map<String, String> details = new HashMap<>(consent.details());
         if (!validation.untested().isEmpty()) {
             details.put(DaemonRequest.StartPreview.UNTESTED, NameList.of(validation.untested()));
         }
-        details.put(DaemonRequest.StartPreview.TAKEN_OVER, NameList.of(local.takenOver()));
+        Set<String> takenOver = new HashSet<>(local.takenOver());
+        takenOver.addAll(plan.moved());
+        details.put(DaemonRequest.StartPreview.TAKEN_OVER, NameList.of(takenOver));
         details.putAll(report.refusedDetails());
         details.putAll(configs.details());
         if (loss != null) {
@@ -320,9 +339,17 @@ public final class StartJob {
             SourceTopics source,
             StartPlan plan,
             StartConsent consent,
-            Map<String, Map<Integer, Long>> chosen) {
-        SourceConfigs configs = SourceConfigs.read(calls, start.settings().configs(), plan.create());
+            Map<String, Map<Integer, Long>> chosen,
+            Set<String> replaced) {
+        SourceConfigs configs = configs(start, plan);
         StartReport report = report(start, plan, configs.failed());
+        Map<String, CreateTopic> retries = new HashMap<>();
+        for (SourceTopic topic : plan.create()) {
+            if (configs.configs().containsKey(topic.name())) {
+                retries.put(topic.name(), creation(start, topic, configs));
+            }
+        }
+        report.drops(new TopicReplacement(calls).droppedConfigs(retries.values(), replaced));
         List<StateRecord> records = records(
                 start,
                 newest(start),
@@ -331,15 +358,8 @@ public final class StartJob {
                 consent,
                 chosen,
                 configs.failed().keySet());
-        Map<String, CreateTopic> retries = new HashMap<>();
-        for (SourceTopic topic : plan.create()) {
-            Map<String, String> own = configs.configs().get(topic.name());
-            if (own != null) {
-                retries.put(topic.name(), creation(start, topic, own));
-            }
-        }
         Claims.Result result = claims.write(records, retries, start.request().replaceEmpty());
-        result.lost().forEach((topic, refusal) -> report.created(topic, refusal.text()));
+        result.lost().forEach((topic, refusal) -> report.lost(topic, refusal.text()));
         result.created().forEach(topic -> report.created(topic, null));
         result.failed().forEach(report::created);
         LOG.info("mirror {}: {}", calls.mirror(), report.message());
@@ -379,7 +399,12 @@ public final class StartJob {
         return records;
     }
 
-    private CreateTopic creation(Start start, SourceTopic topic, Map<String, String> configs) {
+    private SourceConfigs configs(Start start, StartPlan plan) {
+        return SourceConfigs.read(calls, start.settings().configs(), plan.create())
+                .withReplicas(calls, start.facts().definition(), start.settings());
+    }
+
+    private CreateTopic creation(Start start, SourceTopic topic, SourceConfigs configs) {
         return TopicWrites.creation(calls.mirror(), topic, start.request().generation(), start.settings(), configs);
     }
 

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,19 +30,25 @@ import org.jspecify.annotations.Nullable;
  * @param skipped topics that are mirrored already
  * @param refused topics that cannot be, and why
  * @param create those of {@code start} and {@code begun} that the destination lacks
+ * @param moved topics that stay stopped, see {@link MovedTopics}
+ * @param tooling topics that a pattern matches and that are mirrored only by name
  */
 record StartPlan(
         List<SourceTopic> start,
         List<SourceTopic> begun,
         List<String> skipped,
         Map<String, Refusal> refused,
-        List<SourceTopic> create) {
+        List<SourceTopic> create,
+        Set<String> moved,
+        List<String> tooling) {
 
     StartPlan {
         start = List.copyOf(start);
         begun = List.copyOf(begun);
         skipped = List.copyOf(skipped);
         create = List.copyOf(create);
+        moved = Set.copyOf(moved);
+        tooling = List.copyOf(tooling);
     }
 
     /** Plan or refusal; exactly one is not null. */
@@ -58,7 +65,8 @@ record StartPlan(
             StartScope scope,
             SourceTopics source,
             Map<String, DestinationAccess.Topic> destination,
-            Map<String, Refusal> unfit) {
+            Map<String, Refusal> unfit,
+            Set<String> moved) {
         String known = facts.definition().sourceClusterId();
         if (known != null && !known.equals(source.clusterId())) {
             return refuse(
@@ -72,6 +80,9 @@ record StartPlan(
         List<String> skipped = new ArrayList<>();
         Map<String, Refusal> refused = new TreeMap<>(scope.missing(source));
         for (SourceTopic topic : scope.topics(source)) {
+            if (moved.contains(topic.name())) {
+                continue;
+            }
             DesiredTopic own = facts.own().get(topic.name());
             Refusal first = TopicCheck.of(topic, facts.elsewhere().get(topic.name()), destination.get(topic.name()));
             Refusal refusal = first == null ? unfit.get(topic.name()) : first;
@@ -94,14 +105,14 @@ record StartPlan(
         if (outright != null) {
             return new Decision(null, outright);
         }
-        boolean nothing = start.isEmpty() && begun.isEmpty();
+        boolean nothing = start.isEmpty() && begun.isEmpty() && moved.isEmpty();
         if (nothing && !waitsForTopics(facts, request, skipped, refused)) {
             return new Decision(null, nothing(scope, skipped, refused));
         }
         List<SourceTopic> create = new ArrayList<>(start);
         begun.stream().filter(topic -> isDesired(facts, topic)).forEach(create::add);
         create.removeIf(topic -> destination.containsKey(topic.name()));
-        return new Decision(new StartPlan(start, begun, skipped, refused, create), null);
+        return new Decision(new StartPlan(start, begun, skipped, refused, create, moved, scope.tooling(source)), null);
     }
 
     /** Patterns that match nothing yet, or nothing new, are kept for discovery: see KIP-1279, 10.2. */

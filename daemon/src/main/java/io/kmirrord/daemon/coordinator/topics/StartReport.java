@@ -7,6 +7,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,12 +20,17 @@ final class StartReport {
     private final long generation;
     private final Set<String> started = new TreeSet<>();
     private final Set<String> skipped;
+    private final Set<String> moved;
+    private final List<String> tooling;
     private final Set<String> created = new TreeSet<>();
     private final Map<String, String> refused = new TreeMap<>();
+    private final Map<String, String> dropped = new TreeMap<>();
 
     /** @param failed why topics of the plan are left out, by name */
     StartReport(DaemonRequest.StartRequest request, StartPlan plan, Map<String, String> failed) {
         generation = request.generation();
+        moved = plan.moved();
+        tooling = plan.tooling();
         skipped = new TreeSet<>(plan.skipped());
         plan.refused().forEach((topic, refusal) -> refused.put(topic, refusal.text()));
         refused.putAll(failed);
@@ -48,6 +54,17 @@ final class StartReport {
         }
     }
 
+    /** Records the configs that topics lose by their replacement. */
+    void drops(Map<String, String> configs) {
+        dropped.putAll(configs);
+    }
+
+    /** Records that the destination's topic of this name, if any, stays as it is. */
+    void lost(String topic, String why) {
+        dropped.remove(topic);
+        refused.put(topic, why);
+    }
+
     /** Returns whether a requested topic can be mirrored now or may appear later. */
     boolean done() {
         return (started.isEmpty() && (refused.isEmpty() || !skipped.isEmpty()))
@@ -59,7 +76,8 @@ final class StartReport {
             String now = skipped.isEmpty()
                     ? "no topic matches yet"
                     : Plural.of(skipped.size(), "matching topic was", "matching topics were") + " already started";
-            return now + "; the patterns are saved, and matching topics start automatically when they appear";
+            return now + "; the patterns are saved, and matching topics start automatically when they appear"
+                    + omissions();
         }
         StringBuilder text = new StringBuilder();
         text.append(Plural.of(started.size(), "topic"))
@@ -71,12 +89,34 @@ final class StartReport {
         if (!skipped.isEmpty()) {
             text.append("; ").append(skipped.size()).append(" already started");
         }
-        return text + refusals();
+        return text + omissions() + droppedConfigs() + refusals();
     }
 
     /** Returns the message of a dry run. */
     String preview() {
-        return "would start " + (started.isEmpty() ? "no topic yet" : NameList.of(started)) + refusals();
+        return "would start " + (started.isEmpty() ? "no topic yet" : NameList.of(started)) + omissions()
+                + droppedConfigs() + refusals();
+    }
+
+    private String omissions() {
+        return (moved.isEmpty()
+                        ? ""
+                        : "; skipped, because the destination has taken them over: " + NameList.of(moved)
+                                + " (only if their applications use the source, start them with --topics)")
+                + (tooling.isEmpty()
+                        ? ""
+                        : "; skipped, because they belong to tools of the source cluster: " + NameList.of(tooling)
+                                + " (to mirror them, name them in --topics)");
+    }
+
+    private String droppedConfigs() {
+        return dropped.isEmpty()
+                ? ""
+                : "; warning: --replace-empty drops the configs of "
+                        + NameList.of(dropped.entrySet().stream()
+                                .map(topic -> topic.getKey() + " (" + topic.getValue() + ")")
+                                .toList())
+                        + "; to keep one, set it on the source topic, or as topic.config.KEY on the mirror";
     }
 
     private String refusals() {
@@ -98,6 +138,9 @@ final class StartReport {
         details.put("skipped", NameList.of(skipped));
         details.put("created", NameList.of(created));
         details.put("refused", NameList.of(refused.keySet()));
+        if (!moved.isEmpty()) {
+            details.put("left stopped", NameList.of(moved));
+        }
         if (!done()) {
             details.put("code", Refusal.Code.NOT_CREATED.name());
         }

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
@@ -22,13 +23,16 @@ import java.util.TreeMap;
  * are stronger. Immutable.
  */
 public final class StartScope {
+    private final RecordValue.Mirror definition;
     private final List<String> includeTexts;
     private final List<String> excludeTexts;
     private final TopicPatterns includes;
     private final TopicPatterns excludes;
     private final boolean outright;
 
-    private StartScope(List<String> includeTexts, List<String> excludeTexts, boolean outright) {
+    private StartScope(
+            RecordValue.Mirror definition, List<String> includeTexts, List<String> excludeTexts, boolean outright) {
+        this.definition = definition;
         this.includeTexts = includeTexts;
         this.excludeTexts = excludeTexts;
         this.includes = TopicPatterns.parse(includeTexts);
@@ -44,6 +48,7 @@ public final class StartScope {
     static StartScope of(RecordValue.Mirror definition, DaemonRequest.StartRequest request) {
         boolean own = !request.includes().isEmpty();
         return new StartScope(
+                definition,
                 own ? request.includes() : definition.includes(),
                 union(definition.excludes(), request.excludes()),
                 own);
@@ -55,7 +60,7 @@ public final class StartScope {
      * @throws IllegalArgumentException naming a pattern that is wrong
      */
     public static StartScope of(RecordValue.Mirror definition) {
-        return new StartScope(definition.includes(), definition.excludes(), false);
+        return new StartScope(definition, definition.includes(), definition.excludes(), false);
     }
 
     /**
@@ -64,7 +69,7 @@ public final class StartScope {
      * @throws IllegalArgumentException naming a pattern that is wrong
      */
     static StartScope followed(RecordValue.Mirror definition) {
-        return new StartScope(definition.started(), definition.excludes(), false);
+        return new StartScope(definition, definition.started(), definition.excludes(), false);
     }
 
     /**
@@ -88,8 +93,19 @@ public final class StartScope {
         return includes.isEmpty();
     }
 
-    /** Returns whether the patterns match a topic that is not internal. */
+    /** Returns whether the patterns match a topic that is neither internal nor skipped as tooling. */
     public boolean means(String topic) {
+        return matches(topic) && (!Editions.skipsAsTooling(definition, topic) || includeTexts.contains(topic));
+    }
+
+    /** Returns the matching topics that are skipped as tooling. */
+    List<String> tooling(SourceTopics source) {
+        return source.topics().keySet().stream()
+                .filter(topic -> matches(topic) && !means(topic))
+                .toList();
+    }
+
+    private boolean matches(String topic) {
         return !Names.isInternal(topic) && includes.matches(topic) && !excludes.matches(topic);
     }
 

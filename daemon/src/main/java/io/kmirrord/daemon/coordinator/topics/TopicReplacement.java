@@ -63,6 +63,31 @@ record TopicReplacement(MirrorCalls calls) {
         return new DestinationAccess.Described(kept, there.unreadable());
     }
 
+    /**
+     * Returns the configs that topics lose by their replacement, as {@code key=value} lists by topic. They are not carried over,
+     * because they could make the mirror topic retain less than its source.
+     *
+     * @param existing the names that are taken on the destination
+     */
+    Map<String, String> droppedConfigs(Collection<CreateTopic> successors, Set<String> existing) {
+        Map<String, Map<String, String>> next = successors.stream()
+                .filter(topic -> existing.contains(topic.name()))
+                .collect(Collectors.toMap(CreateTopic::name, CreateTopic::configs));
+        Map<String, String> dropped = new TreeMap<>();
+        if (next.isEmpty()) {
+            return dropped;
+        }
+        await(() -> calls.parts().configs().read(next.keySet())).forEach((name, answer) -> {
+            // A topic whose configs cannot be read is not replaced.
+            Map<String, String> own = new TreeMap<>(
+                    answer.configs() == null ? Map.of() : answer.configs().own());
+            own.remove(LIMIT, NO_WRITES);
+            next.getOrDefault(name, Map.of()).forEach(own::remove);
+            own.forEach((key, value) -> dropped.merge(name, key + "=" + value, (one, two) -> one + ", " + two));
+        });
+        return dropped;
+    }
+
     /** Returns the topics of which every partition is known to be empty. The size also shows records above the high watermark. */
     private Set<String> empty(Collection<DestinationAccess.Topic> topics) {
         Map<TopicPartition, Integer> leaders = new HashMap<>();

@@ -97,25 +97,22 @@ final class TopicWrites {
                 before.sourceClusterId() == null ? clusterId : before.sourceClusterId(),
                 before.sinceGeneration(),
                 false,
-                atMs);
+                atMs,
+                before.edition());
     }
 
     /** The request to create a topic as it is at the source. */
     static CreateTopic creation(
-            String mirror,
-            SourceTopic topic,
-            long generation,
-            MirrorSettings settings,
-            Map<String, String> sourceConfigs) {
+            String mirror, SourceTopic topic, long generation, MirrorSettings settings, SourceConfigs source) {
         return new CreateTopic(
                 topic.id(),
                 topic.name(),
                 topic.partitions().size(),
-                settings.replicationFactor(),
+                source.replicas().getOrDefault(topic.name(), settings.replicationFactor()),
                 // Strictly above every mirrored epoch from the first batch on (hazards.md#missing-agent), with
                 // headroom.
                 topic.highestEpoch() + EpochBlocks.RAISE_BY,
-                settings.configs().wanted(sourceConfigs),
+                settings.configs().wanted(source.configs().getOrDefault(topic.name(), Map.of())),
                 new Fence(mirror, generation, Phase.PREPARING, -1, new TreeMap<>()));
     }
 

@@ -5,7 +5,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.protocol.ClusterMetadata;
+import io.kmirrord.daemon.coordinator.topics.ReplicationFactors;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Plural;
@@ -65,16 +65,7 @@ public record FewerReplicas(MirrorCalls calls) implements PeriodicCheck.Work<Few
         if (here.isEmpty()) {
             return List.of();
         }
-        // The smallest number, because a reassignment adds replicas for a while.
-        Map<String, Integer> there = new TreeMap<>();
-        for (ClusterMetadata.Topic topic : calls.source().allTopics().answer().topics()) {
-            String name = topic.name();
-            if (name != null && here.containsKey(name)) {
-                topic.partitions()
-                        .forEach(partition ->
-                                there.merge(name, partition.replicas().size(), Math::min));
-            }
-        }
+        Map<String, Integer> there = ReplicationFactors.onSource(calls, here.keySet());
         List<Skipped> found = new ArrayList<>();
         here.forEach((topic, replicas) -> {
             int onSource = there.getOrDefault(topic, 0);

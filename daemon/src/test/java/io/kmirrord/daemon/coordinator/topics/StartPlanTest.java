@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,8 @@ final class StartPlanTest {
                 StartScope.of(facts.definition(), request),
                 SourceTopics.of(source.listing()),
                 destination,
-                Map.of());
+                Map.of(),
+                Set.of());
     }
 
     @Test
@@ -126,7 +128,7 @@ final class StartPlanTest {
         refused(Refusal.Code.INTERNAL_TOPIC, "'__consumer_offsets' is internal", 5, "__consumer_offsets");
         assertThat(decide(5, List.of("z.*")).plan())
                 .as("a pattern may match later")
-                .isEqualTo(new StartPlan(List.of(), List.of(), List.of(), Map.of(), List.of()));
+                .isEqualTo(new StartPlan(List.of(), List.of(), List.of(), Map.of(), List.of(), Set.of(), List.of()));
         assertThat(refusal(decide(5, List.of("a"), "a")).text()).contains("excluded by [a]");
         assertThatThrownBy(() -> decide(5, List.of("a("))).hasMessageContaining("pattern 'a('");
     }

@@ -152,4 +152,11 @@ final class TopicReplacementTest {
         site.destination.onDelete(topic -> {});
         assertThat(start(true).done()).isTrue();
     }
+
+    @Test
+    void onlyConfigsThatTheMirrorTopicLacksAreNamed() {
+        site.configs.set("a", "segment.bytes", "1048576");
+
+        assertThat(start(true).message()).contains("drops the configs of a (max.message.bytes=5000);");
+    }
 }

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the topics that a start without {@code --topics} leaves alone, because their applications have moved to the destination.
+ * A quiet one has no records that would need a confirmation, but it would become read-only and lose its group offsets. Stateless.
+ */
+final class MovedTopics {
+    private MovedTopics() {}
+
+    /**
+     * Reads both state topics; blocks.
+     *
+     * @param matching the source's topics that the mirror matches
+     * @param mayWait whether a stop that is in progress may be awaited
+     * @return empty if one is in progress
+     */
+    static Optional<Set<String>> find(
+            MirrorCalls calls,
+            MirrorFacts facts,
+            List<SourceTopic> matching,
+            Map<String, DestinationAccess.Topic> destination,
+            boolean mayWait) {
+        Set<String> moved = calls.state().readOwn(view -> read(view, facts));
+        List<SourceTopic> candidates = matching.stream()
+                .filter(topic -> {
+                    DestinationAccess.Topic there = destination.get(topic.name());
+                    return moved.contains(topic.name())
+                            && there != null
+                            && there.id().equals(topic.id());
+                })
+                .toList();
+        // With nothing else to start, the command can only mean to restart the whole mirror.
+        if (facts.isOver() && candidates.size() == matching.size()) {
+            return Optional.of(Set.of());
+        }
+        // A topic that the source has taken back since is a standby again.
+        return new LocalSurvey(calls, candidates, destination).run(mayWait).map(LocalRecords::takenOver);
+    }
+
+    private static Set<String> read(StateView view, MirrorFacts facts) {
+        Set<String> operations = new HashSet<>();
+        Map<String, Long> completedMs = new HashMap<>();
+        boolean over = facts.isOver();
+        view.operations(facts.mirror()).forEach((key, operation) -> {
+            Optional<Boolean> done = view.get(new RecordKey.OperationOutcome(key.mirror(), key.operationId()))
+                    .map(outcome -> ((RecordValue.Outcome) outcome).done());
+            if (moves(operation.verb(), done.orElse(true), over)) {
+                operations.add(key.operationId());
+                if (done.orElse(false)) {
+                    operation.topics().forEach(topic -> completedMs.merge(topic, operation.atMs(), Math::max));
+                }
+            }
+        });
+        Set<String> moved = new HashSet<>();
+        facts.own().forEach((name, own) -> {
+            // A repeated command completes a move without writing a desired state.
+            boolean completed = completedMs.getOrDefault(name, -1L) >= own.generation();
+            boolean stoppedByMove = view.desiredKeys(facts.mirror(), name).stream()
+                    .anyMatch(key -> key.generation() == own.generation() && operations.contains(key.operationId()));
+            if (own.state() == Desired.STOPPED && (completed || stoppedByMove)) {
+                moved.add(name);
+            }
+        });
+        moved.removeAll(view.drilled(facts.mirror()));
+        return moved;
+    }
+
+    /** A start is how the runbooks undo an incomplete promotion, and a failover of the whole mirror. */
+    private static boolean moves(String verb, boolean done, boolean over) {
+        return switch (verb) {
+            case "promote" -> done;
+            case "switchover" -> true;
+            case "failover", "failover --consistent" -> !over;
+            default -> false;
+        };
+    }
+}

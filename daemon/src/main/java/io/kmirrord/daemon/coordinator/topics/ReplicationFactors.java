@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.topics;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.protocol.ClusterMetadata;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gives new mirror topics as many replicas as their source topics have. Stateless; blocks. */
+public final class ReplicationFactors {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationFactors.class);
+
+    private ReplicationFactors() {}
+
+    /**
+     * Returns the replication factors by topic; a topic for which any default suffices is left out.
+     *
+     * @param ignored nodes that the operator has given up, and that do not count while they are down
+     * @throws NoAnswerException if a cluster does not respond
+     */
+    static Map<String, Short> choose(MirrorCalls calls, Set<String> topics, Set<Integer> ignored) {
+        DestinationAccess.Nodes nodes = await(calls.parts().destination()::nodes);
+        long brokers = nodes.brokers().stream()
+                .filter(broker -> !(ignored.contains(broker) && nodes.fenced().contains(broker)))
+                .count();
+        Map<String, Short> factors = new HashMap<>();
+        Map<String, Integer> wanted = brokers > 1 ? onSource(calls, topics) : new HashMap<>();
+        wanted.values().removeIf(replicas -> replicas <= 1);
+        if (!wanted.isEmpty()) {
+            destinationDefault(calls)
+                    .ifPresent(least -> wanted.forEach((topic, replicas) ->
+                            factors.put(topic, (short) Math.min(brokers, Math.max(least, replicas)))));
+        }
+        return factors;
+    }
+
+    /** Without the permission, topics get the default whatever it is, and FEWER_REPLICAS reports if that is too low. */
+    private static OptionalInt destinationDefault(MirrorCalls calls) {
+        try {
+            return OptionalInt.of(await(() -> calls.parts()
+                    .destination()
+                    .defaultReplicationFactor(calls.parts().nodeId())));
+        } catch (NoAnswerException e) {
+            if (!(e.reason() instanceof AuthorizationException)) {
+                throw e;
+            }
+            LOG.warn(
+                    "mirror {}: new topics get the destination's default.replication.factor, which cannot be read: {}",
+                    calls.mirror(),
+                    DaemonsPrincipal.refusal(e.reason(), "DESCRIBE_CONFIGS on the cluster"));
+            return OptionalInt.empty();
+        }
+    }
+
+    /**
+     * Returns the replication factors of source topics: the smallest of each, because a reassignment adds replicas for a while.
+     *
+     * @throws NoAnswerException if the source does not respond
+     */
+    public static Map<String, Integer> onSource(MirrorCalls calls, Set<String> topics) {
+        Map<String, Integer> factors = new HashMap<>();
+        for (ClusterMetadata.Topic topic : calls.source().allTopics().answer().topics()) {
+            String name = topic.name();
+            if (name != null && topics.contains(name)) {
+                topic.partitions()
+                        .forEach(partition ->
+                                factors.merge(name, partition.replicas().size(), Math::min));
+            }
+        }
+        return factors;
+    }
+}

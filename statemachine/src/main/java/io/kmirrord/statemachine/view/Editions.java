@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.view;
+
+import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.settings.TopicNames;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Defaults that depend on when a mirror was created, so that an upgrade changes no existing mirror. They are no settings, because
+ * older daemons reject unknown ones, and {@code apply} removes those that its file lacks. Edition 0 is that of versions before
+ * 0.4.0, which also reset the edition when they rewrite a definition. Pure.
+ */
+public final class Editions {
+    private static final int CURRENT = 1;
+
+    private Editions() {}
+
+    /** Returns the definition of a new mirror. */
+    public static RecordValue.Mirror created(
+            Map<String, String> config, List<String> includes, List<String> excludes, long sinceGeneration, long atMs) {
+        return new RecordValue.Mirror(
+                config, includes, excludes, List.of(), null, sinceGeneration, false, atMs, CURRENT);
+    }
+
+    /** Returns whether new topics get the source's replication factor if the destination's default is lower. */
+    public static boolean followsReplicationFactor(RecordValue.Mirror mirror) {
+        return mirror.edition() > 0 && !mirror.config().containsKey("replication.factor");
+    }
+
+    /** Returns whether no pattern selects a topic, because it belongs to a tool of the source cluster and is not named. */
+    public static boolean skipsAsTooling(RecordValue.Mirror mirror, String topic) {
+        return mirror.edition() > 0
+                && TopicNames.of(mirror.config())
+                        .source(topic)
+                        .filter(Names::isTooling)
+                        .isPresent()
+                && !mirror.includes().contains(topic);
+    }
+}
