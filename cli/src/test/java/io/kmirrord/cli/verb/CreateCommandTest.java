@@ -9,6 +9,7 @@ import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -51,13 +52,11 @@ final class CreateCommandTest {
         assertThat(written.get(1))
                 .isEqualTo(new StateRecord(
                         new RecordKey.Mirror("west", 1, "op-1"),
-                        new RecordValue.Mirror(
+                        Editions.created(
                                 Map.of("source.bootstrap.servers", "a:9092,b:9092", "on.gap", "fail"),
                                 List.of("orders", "u.*"),
                                 List.of("u1"),
-                                null,
                                 FakeCluster.NOW_MS,
-                                false,
                                 FakeCluster.NOW_MS)));
         assertThat(written.get(2).value()).matches(value -> ((RecordValue.Outcome) value).done());
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a start without topics selects, and how many replicas it creates. The destination has three brokers. */
+/** The topics and replicas of a start without `--topics`. The destination has three brokers. */
 final class StartDefaultsTest {
     private static final UUID A = new UUID(1, 1);
     private static final String TOOL = "strimzi.cruisecontrol.metrics";
