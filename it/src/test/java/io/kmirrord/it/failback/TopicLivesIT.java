@@ -167,7 +167,7 @@ class TopicLivesIT {
 
         assertThat(sites.run("--cluster west describe " + reverse + " --all -o json")
                         .json()
-                        .findValuesAsText("lme"))
+                        .findValuesAsText("lastMirrorEpoch"))
                 .containsOnly("-1");
         awaitOffset("east", topic, OffsetSpec.latest(), 102);
         assertThat(Committed.records(sites.cluster("east"), topic)).hasSize(100);
@@ -191,12 +191,13 @@ class TopicLivesIT {
         mirror("own");
         awaitReported("own", "LOCAL_TOPIC");
         String definition = run("east", "export own");
-        assertThat(run("east", "plan switchover own")).contains("as the standby: own-east");
+
         run("east", "failover own --yes");
         create("east", "own-new", 7);
 
         Console failback = sites.run("--cluster east failback own --active east --yes -o json");
         assertThat(failback.exitCode()).as(failback.out() + failback.err()).isZero();
+        assertThat(failback.out()).contains("as the standby: own-east");
         awaitOffset("west", "own-new", OffsetSpec.latest(), 7);
         switchover("west", failback.json().path("mirror").asText());
 

@@ -36,7 +36,8 @@ final class MovedTopics {
             List<SourceTopic> matching,
             Map<String, DestinationAccess.Topic> destination,
             boolean mayWait) {
-        Set<String> moved = calls.state().readOwn(view -> read(view, facts));
+        Set<String> planned = calls.state().readOwn(view -> read(view, facts, false));
+        Set<String> moved = facts.isOver() ? planned : calls.state().readOwn(view -> read(view, facts, true));
         List<SourceTopic> candidates = matching.stream()
                 .filter(topic -> {
                     DestinationAccess.Topic there = destination.get(topic.name());
@@ -50,17 +51,26 @@ final class MovedTopics {
             return Optional.of(Set.of());
         }
         // A topic that the source has taken back since is a standby again.
-        return new LocalSurvey(calls, candidates, destination).run(mayWait).map(LocalRecords::takenOver);
+        return new LocalSurvey(calls, candidates, destination).run(mayWait).map(local -> skipped(local, planned));
     }
 
-    private static Set<String> read(StateView view, MirrorFacts facts) {
+    /** A failover may have been a drill. If clients have written since, the start's confirmation of that loss decides. */
+    private static Set<String> skipped(LocalRecords local, Set<String> planned) {
+        Set<String> skipped = new HashSet<>(local.takenOver());
+        if (skipped.stream().anyMatch(topic -> !planned.contains(topic) && local.concerns(topic))) {
+            skipped.retainAll(planned);
+        }
+        return skipped;
+    }
+
+    private static Set<String> read(StateView view, MirrorFacts facts, boolean failovers) {
         Set<String> operations = new HashSet<>();
         Map<String, Long> completedMs = new HashMap<>();
-        boolean over = facts.isOver();
+
         view.operations(facts.mirror()).forEach((key, operation) -> {
             Optional<Boolean> done = view.get(new RecordKey.OperationOutcome(key.mirror(), key.operationId()))
                     .map(outcome -> ((RecordValue.Outcome) outcome).done());
-            if (moves(operation.verb(), done.orElse(true), over)) {
+            if (moves(operation.verb(), done.orElse(true), failovers)) {
                 operations.add(key.operationId());
                 if (done.orElse(false)) {
                     operation.topics().forEach(topic -> completedMs.merge(topic, operation.atMs(), Math::max));
@@ -81,12 +91,12 @@ final class MovedTopics {
         return moved;
     }
 
-    /** A start is how the runbooks undo an incomplete promotion, and a failover of the whole mirror. */
-    private static boolean moves(String verb, boolean done, boolean over) {
+    /** A start is how the runbooks undo an incomplete promotion. */
+    private static boolean moves(String verb, boolean done, boolean failovers) {
         return switch (verb) {
             case "promote" -> done;
             case "switchover" -> true;
-            case "failover", "failover --consistent" -> !over;
+            case "failover", "failover --consistent" -> failovers;
             default -> false;
         };
     }

@@ -50,6 +50,10 @@ final class StartDefaultsTest {
     }
 
     private RecordValue.Outcome start() {
+        return start(0);
+    }
+
+    private RecordValue.Outcome start(long confirmedLoss) {
         site.destination.nodes(Set.of(1, 2, 3), Set.of(1));
         site.start();
         for (int node = 2; node <= 3; node++) {
@@ -64,7 +68,7 @@ final class StartDefaultsTest {
                         100,
                         false,
                         false,
-                        0,
+                        confirmedLoss,
                         DaemonRequest.StartRequest.EARLIEST,
                         site.clock.get() + 600_000));
         RecordKey key = new RecordKey.RequestOutcome("m", "r");
@@ -165,5 +169,15 @@ final class StartDefaultsTest {
         site.source.topic("b", new UUID(2, 2), 0);
 
         assertThat(start().details()).containsEntry("topics", "a,b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"failover,a", "promote,''"})
+    void aConfirmedLossUndoesAFailoverButNoPromotion(String verb, String started) {
+        stoppedBy(verb, true);
+        site.states.desired("m", "b", new UUID(2, 2), 7, 0, Desired.MIRRORING);
+        site.destination.write("a", 0, 102);
+
+        assertThat(start(1).details()).containsEntry("topics", started);
     }
 }
