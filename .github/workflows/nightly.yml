@@ -39,6 +39,35 @@ jobs:
     with:
       shard: ${{ matrix.shard }}
 
+  # The shard "claims" repeats its pinned seeds. This job plays seeds that have never run.
+  new-seeds:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 110
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+      - run: >-
+          ./mvnw -B -pl it -am verify -Dit.test=ClaimsIT -Dtest=none -Dtest.jvm.args=-Dclaims.minutes=60
+          -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+        timeout-minutes: 100
+      - name: Print each seed, its scenario and its outcome
+        if: always()
+        run: grep -hE ' ms  (seed [0-9]+:|VIOLATION|OUTCOME)' it/target/failsafe-reports/*ClaimsIT-output.txt
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: logs-new-seeds-${{ github.run_attempt }}
+          path: |
+            it/target/failsafe-reports
+            it/target/it/**/*.log
+            !it/target/it/**/0000*.log
+          retention-days: 14
+
   # The commands of the README, from a clean clone and without root.
   readme:
     runs-on: ubuntu-24.04

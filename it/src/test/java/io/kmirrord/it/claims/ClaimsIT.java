@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.testkit.junit.Clusters;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -17,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plays random histories on two clusters, and checks each claim of {@code mirrorctl}. A seed determines the clusters, the mirrors and
- * the steps, but not their timing. {@code -Dclaims.seeds=1,2} selects seeds, and {@code -Dclaims.minutes=60} plays new seeds for that long.
+ * the steps, but not their timing. {@code -Dclaims.seeds=1,2} selects seeds, and {@code -Dclaims.minutes=60} plays new seeds for that long,
+ * on all layouts or those of {@code -Dclaims.layouts=ONE_TO_ONE,THREE_TO_ONE}.
  */
 @Tag("claims")
 final class ClaimsIT {
@@ -25,8 +27,11 @@ final class ClaimsIT {
     static final String SEEDS =
             "18760,92480,50334,320536070,608727818,423381,172155,259587,61104,54,52525,22258,51604,11103,91895,87925";
 
-    /** New seeds come in runs of one layout, because a change of layout starts new clusters. */
-    private static final int RUN = 5;
+    /** The same for {@link AdminScenarioTest}. */
+    static final String ADMIN_SEEDS = "1002433705,1002726149,1002258967,1000330868,1003058076";
+
+    /** New seeds come in runs of one layout, because a change of layout starts new clusters. All but the last have another administrator. */
+    private static final int RUN = 10;
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -37,20 +42,26 @@ final class ClaimsIT {
     static Stream<Long> seeds() {
         Long minutes = Long.getLong("claims.minutes");
         if (minutes == null) {
-            return Stream.of(System.getProperty("claims.seeds", SEEDS).split(","))
-                    .map(Long::valueOf);
+            return Stream.of(System.getProperty("claims.seeds", SEEDS + "," + ADMIN_SEEDS)
+                            .split(","))
+                    .map(Long::valueOf)
+                    .sorted(Comparator.comparing(seed -> Scenario.of(seed).layout()));
         }
         long deadline = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
         SplittableRandom random = new SplittableRandom();
-        List<Layout> layouts = List.of(Layout.values());
+        String selected = System.getProperty("claims.layouts");
+        List<Layout> layouts = selected == null
+                ? List.of(Layout.values())
+                : Stream.of(selected.split(",")).map(Layout::valueOf).toList();
         int first = random.nextInt(layouts.size());
         return Stream.iterate(first * RUN, round -> round + 1)
                 .takeWhile(round -> System.nanoTime() - deadline < 0)
-                .map(round -> newSeed(random, layouts.get(round / RUN % layouts.size())));
+                .map(round -> newSeed(random, layouts.get(round / RUN % layouts.size()), round % RUN < RUN - 1));
     }
 
-    private static long newSeed(SplittableRandom random, Layout layout) {
-        return LongStream.generate(() -> random.nextLong(1_000_000_000))
+    private static long newSeed(SplittableRandom random, Layout layout, boolean administered) {
+        long lowest = administered ? AdminScenario.FIRST_SEED : 0;
+        return LongStream.generate(() -> lowest + random.nextLong(AdminScenario.FIRST_SEED))
                 .filter(seed -> Scenario.of(seed).layout() == layout)
                 .findFirst()
                 .orElseThrow();
@@ -62,8 +73,8 @@ final class ClaimsIT {
         Scenario scenario = Scenario.of(seed);
         Testbed testbed = take(scenario.layout());
         History history = new History(seed);
-        try (Round round = new Round(scenario, testbed, history)) {
-            round.play();
+        try {
+            play(scenario, testbed, history);
         } catch (RuntimeException | AssertionError e) {
             history.abort(e);
             // The round has left its mirrors and faults behind.
@@ -73,6 +84,16 @@ final class ClaimsIT {
         history.end();
         reusable = testbed;
         assertThat(history.violations()).as(history::toString).isEmpty();
+    }
+
+    private static void play(Scenario scenario, Testbed testbed, History history) {
+        if (scenario.seed() >= AdminScenario.FIRST_SEED) {
+            new AdminRound(AdminScenario.of(scenario.seed()), testbed, history).play();
+            return;
+        }
+        try (Round round = new Round(scenario, testbed, history)) {
+            round.play();
+        }
     }
 
     private static Testbed take(Layout layout) {

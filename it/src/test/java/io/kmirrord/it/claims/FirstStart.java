@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
@@ -31,7 +32,8 @@ record FirstStart(Flow flow, Testbed testbed) {
         if (flow.has(Option.FROM_TIME)) {
             writeRecent();
         }
-        start();
+        String pattern = flow.destination().local(flow.name()).replace(".", "\\.") + "-.*";
+        start(flow.operator(), testbed, flow::has, pattern, from());
         // Kafka expires and uploads whole segments, so the old records must be replicated on their own.
         if (!Patience.until(
                 Patience.RECOVERY,
@@ -59,34 +61,31 @@ record FirstStart(Flow flow, Testbed testbed) {
         return flow.has(Option.OLD_RECORDS) && !topic.endsWith(Writers.COMPACTED);
     }
 
-    private void start() {
+    /** Creates and starts a mirror from west to east. */
+    static void start(Operator operator, Testbed testbed, Predicate<Option> options, String pattern, String from) {
         Map<String, String> settings = new TreeMap<>(Map.of(
                 "source.address.map",
                 testbed.addressMap(),
                 "groups.include",
-                flow.name() + "-.*",
+                operator.mirror() + "-.*",
                 "retry.max.backoff.ms",
                 "2000"));
         for (Option option : Option.values()) {
-            if (flow.has(option)) {
+            if (options.test(option)) {
                 settings.putAll(option.settings);
             }
         }
-        String pattern = flow.destination().local(flow.name()).replace(".", "\\.") + "-.*";
         List<String> create =
-                new ArrayList<>(List.of("--source", flow.source().bootstrapServers(), "--topics", pattern));
+                new ArrayList<>(List.of("--source", testbed.west().cluster().bootstrapServers(), "--topics", pattern));
         settings.forEach((key, value) -> create.addAll(List.of("--set", key + "=" + value)));
-        if (flow.operator().run("create", create.toArray(String[]::new)).exitCode() != 0) {
-            throw new AssertionError("Cannot create mirror " + flow.name());
+        if (operator.run("create", create.toArray(String[]::new)).exitCode() != 0) {
+            throw new AssertionError("Cannot create mirror " + operator.mirror());
         }
         // A start is rejected until every daemon of a new cluster has written a heartbeat.
         if (!Patience.until(
                 Patience.RECOVERY,
-                () -> flow.operator()
-                                .run("start", "--from", from(), "--timeout", "3m")
-                                .exitCode()
-                        == 0)) {
-            throw new AssertionError("Cannot start mirror " + flow.name());
+                () -> operator.run("start", "--from", from, "--timeout", "3m").exitCode() == 0)) {
+            throw new AssertionError("Cannot start mirror " + operator.mirror());
         }
     }
 

@@ -25,7 +25,12 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
 
     /** The command is one or two words, such as {@code plan failover}. */
     Console run(String command, String... options) {
-        return recorded(command, options, execute(text -> {}, line(command, options)));
+        return runWith(text -> {}, command, options);
+    }
+
+    /** As {@link #run}; the command waits while the listener handles a progress line. */
+    Console runWith(Consumer<String> listener, String command, String... options) {
+        return recorded(command, options, execute(listener, line(command, options)));
     }
 
     /** Ends the command at the first progress line that contains a text; returns the result if it ended without that line. */
@@ -36,7 +41,7 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
             }
         };
         try {
-            return Optional.of(recorded(command, options, execute(killer, line(command, options))));
+            return Optional.of(runWith(killer, command, options));
         } catch (Killed e) {
             history.add("mirrorctl --cluster %s %s %s: killed at '%s'".formatted(cluster, command, mirror, progress));
             return Optional.empty();

@@ -3,7 +3,6 @@ package io.kmirrord.it.claims;
 
 import static io.kmirrord.it.fixture.AdminAnswers.answer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -170,24 +169,7 @@ final class Round implements AutoCloseable {
         faults.repair();
         // A producer would auto-create its topics again.
         flows.forEach(Flow::close);
-        Flow any = flows.get(0);
-        for (Observer cluster : List.of(any.source(), any.destination())) {
-            Operator lister = any.operator().of(cluster.name(), any.name());
-            for (JsonNode mirror : lister.report("list").path("mirrors")) {
-                Operator operator =
-                        lister.of(cluster.name(), mirror.path("mirror").asText());
-                operator.run("failover", "--yes", "--timeout", "3m");
-                if (operator.run("delete", "--yes").exitCode() != 0) {
-                    history.violation("the stopped mirror " + operator.mirror() + " cannot be deleted");
-                }
-            }
-        }
-        for (Observer cluster : List.of(any.source(), any.destination())) {
-            List<String> topics = answer(cluster.admin().listTopics().names()).stream()
-                    .filter(topic -> topic.contains(prefix()) && !topic.startsWith("__"))
-                    .toList();
-            answer(cluster.admin().deleteTopics(topics).all());
-        }
+        testbed.clear(prefix(), history);
     }
 
     @Override

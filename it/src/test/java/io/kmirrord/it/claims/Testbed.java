@@ -3,6 +3,7 @@ package io.kmirrord.it.claims;
 
 import static io.kmirrord.it.fixture.AdminAnswers.answer;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.it.tiered.TieredBrokers;
 import io.kmirrord.testkit.cluster.KafkaCluster;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -37,6 +39,7 @@ import org.apache.kafka.common.config.ConfigResource;
 record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links, Path namedClusters)
         implements AutoCloseable {
     private static final int LOG_LINES = 25;
+    private static final AtomicInteger BARRIERS = new AtomicInteger(1_000_000);
 
     /** The name is that of its folder, and unique in the test class. */
     static Testbed start(Clusters clusters, String name, Layout layout) {
@@ -98,6 +101,11 @@ record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links
         configure(east, scenario.east().brokerConfigs());
     }
 
+    /** Returns once every broker has applied all earlier metadata. They apply it in order, so a config without effect marks the place. */
+    static void awaitMetadata(Site site) {
+        configure(site, Map.of("max.connections", Integer.toString(BARRIERS.incrementAndGet())));
+    }
+
     private static void configure(Site site, Map<String, String> defaults) {
         Admin admin = site.offsets().admin();
         List<AlterConfigOp> changes = defaults.entrySet().stream()
@@ -121,6 +129,27 @@ record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links
         return values.entrySet().stream()
                 .allMatch(entry ->
                         entry.getValue().equals(config.get(entry.getKey()).value()));
+    }
+
+    /** Removes all mirrors, and the topics whose names contain a text. */
+    void clear(String text, History history) {
+        for (String cluster : List.of("west", "east")) {
+            Operator lister = new Operator(namedClusters, cluster, "", history);
+            for (JsonNode mirror : lister.report("list").path("mirrors")) {
+                Operator operator = lister.of(cluster, mirror.path("mirror").asText());
+                operator.run("failover", "--yes", "--timeout", "3m");
+                if (operator.run("delete", "--yes").exitCode() != 0) {
+                    history.violation("the stopped mirror " + operator.mirror() + " cannot be deleted");
+                }
+            }
+        }
+        for (Site site : List.of(west, east)) {
+            Admin admin = site.offsets().admin();
+            List<String> topics = answer(admin.listTopics().names()).stream()
+                    .filter(topic -> topic.contains(text) && !topic.startsWith("__"))
+                    .toList();
+            answer(admin.deleteTopics(topics).all());
+        }
     }
 
     /** Returns the end of each daemon's log. */

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.claims;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.it.claims.AdminStep.Kind;
+import io.kmirrord.it.fixture.Console;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The operator's moves in a history with another administrator. Each returns whether the history can continue. A move that is blocked
+ * or incomplete must name a topic that the administrator has changed, and must succeed with its override or the documented remedy.
+ */
+record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
+    private static final int REJECTED = 3;
+    private static final int PARTIAL_SUCCESS = 7;
+    private static final int NOT_MOVED = 8;
+
+    /** Each topic can block a move twice: with a finding, and with what remains after that was accepted. */
+    private static final int ATTEMPTS = 2 * AdminStep.TOPICS + 1;
+
+    private static final Pattern OVERRIDE = Pattern.compile("--accept ([A-Z_]+(?:,[A-Z_]+)*)");
+    private static final List<String> SWITCHOVER_PROGRESS =
+            List.of("keeps up", ": closing", "committing", Moves.COMMITTED);
+
+    boolean failover() {
+        Audit audit = new Audit(flow);
+        if (step.choice() % 2 == 0) {
+            audit.plannedLoss();
+        }
+        faults.cutOffSource();
+        flow.write(topic -> true, List.of(Duration.ZERO));
+        Map<String, TopicRules> before = TopicRules.of(flow.active().cluster());
+        Console result = flow.operator().run("failover", "--yes", "-o", "json");
+        faults.repair();
+        if (!hasMoved("failover", result)) {
+            return false;
+        }
+        flow.clients().failedOver(flow.standby().cluster());
+        audit.opened("failover", result, before, damage -> flow.isUnseen(damage.topic()));
+        return true;
+    }
+
+    boolean promote() {
+        return open("promote", "promote ", List.of("--quiet-period", "1s")).isPresent();
+    }
+
+    boolean switchover() {
+        if (flow.scenario().options().contains(Option.PREFIX)) {
+            return promote() && failback();
+        }
+        String progress = SWITCHOVER_PROGRESS.get(step.choice() / 3 % SWITCHOVER_PROGRESS.size());
+        Optional<Console> complete = open("switchover", progress, paired(flow.active(), flow.standby()))
+                .filter(result -> result.exitCode() == 0);
+        complete.ifPresent(result ->
+                reversed("switchover", Operator.json(result).path("details").path("reverse mirror")));
+        return complete.isPresent();
+    }
+
+    boolean failback() {
+        Map<String, TopicRules> before = TopicRules.of(flow.active().cluster());
+        Console result = insist("failback", overrides -> {
+            List<String> options = new ArrayList<>(paired(flow.standby(), flow.active()));
+            options.addAll(List.of("--active", flow.active().cluster().name()));
+            JsonNode plan = Operator.json(flow.operator().run("plan failback", words(options, List.of("-o", "json"))));
+            options.addAll(List.of(
+                    "--confirm-loss",
+                    plan.path("details").path("records to truncate").asText("0")));
+            return flow.operator().run("failback", words(options, overrides));
+        });
+        new Audit(flow).activeIsIntact("failback", before);
+        if (!hasMoved("failback", result)) {
+            return false;
+        }
+        reversed("failback", Operator.json(result).path("mirror"));
+        return true;
+    }
+
+    private void reversed(String command, JsonNode mirror) {
+        flow.reversed(mirror.asText());
+        Audit audit = new Audit(flow);
+        audit.onlyActiveIsWritable(command);
+        audit.settle();
+    }
+
+    /** Runs a planned move, during which the administrator acts at a progress line; returns its result if it opened the standby. */
+    private Optional<Console> open(String command, String progress, List<String> options) {
+        List<AdminStep> pending = new ArrayList<>(step.meanwhile());
+        List<AdminStep> concurrent = new ArrayList<>();
+        Map<String, TopicRules> before = TopicRules.of(flow.active().cluster());
+        Consumer<String> administrator = line -> {
+            if (line.contains(progress) && !pending.isEmpty()) {
+                AdminStep change = pending.remove(0);
+                flow.history().add("at '" + line.strip() + "': " + change);
+                flow.change(change, true);
+                concurrent.add(change);
+                before.clear();
+                before.putAll(TopicRules.of(flow.active().cluster()));
+            }
+        };
+        Console result = insist(command, overrides -> {
+            Console attempt = flow.operator().runWith(administrator, command, words(options, overrides));
+            if (isBlocked(attempt)) {
+                concurrent.clear();
+            }
+            return attempt;
+        });
+        if (!hasMoved(command, result)) {
+            return Optional.empty();
+        }
+        new Audit(flow)
+                .opened(
+                        command,
+                        result,
+                        before,
+                        damage -> concurrent.stream().anyMatch(change -> hides(change, damage)));
+        return Optional.of(result);
+    }
+
+    /** A change during the command may follow its comparison. But it confirms the standby's partitions after it has opened them. */
+    private boolean hides(AdminStep change, Damage damage) {
+        boolean deletesMirrorTopic =
+                !change.onActive() && (change.kind() == Kind.DELETE || change.kind() == Kind.CREATE);
+        return !deletesMirrorTopic && flow.scenario().topic(change.topic()).equals(damage.topic());
+    }
+
+    /** Repeats a command, which takes further options, until it has moved; returns the last result. */
+    private Console insist(String command, Function<List<String>, Console> run) {
+        Set<String> accepted = new TreeSet<>();
+        // A blocked move can wait for its whole timeout, so only one that fails without a cause gets a long one.
+        boolean patient = false;
+        for (int attempt = 1; ; attempt++) {
+            List<String> options =
+                    new ArrayList<>(List.of("--yes", "-o", "json", "--timeout", patient ? "90s" : "15s"));
+            if (!accepted.isEmpty()) {
+                options.addAll(List.of("--accept", String.join(",", accepted)));
+            }
+            Console result = run.apply(options);
+            List<String> causes = isBlocked(result) ? causes(result) : List.of();
+            if (result.exitCode() == 0
+                    || result.exitCode() == PARTIAL_SUCCESS
+                    || attempt == ATTEMPTS
+                    || (patient && causes.isEmpty())) {
+                return result;
+            }
+            patient = causes.isEmpty();
+            if (isBlocked(result) && flow.isMirrored()) {
+                new Audit(flow).onlyActiveIsWritable("a blocked " + command);
+            }
+            boolean prefersRemedy = attempt == 1 && step.choice() % 3 == 0;
+            if (!causes.isEmpty() && (prefersRemedy || !accepted.addAll(overrides(result)))) {
+                causes.forEach(this::replicateFromScratch);
+            }
+        }
+    }
+
+    private static boolean isBlocked(Console result) {
+        return result.exitCode() == REJECTED || result.exitCode() == NOT_MOVED;
+    }
+
+    private static List<String> overrides(Console result) {
+        return OVERRIDE.matcher(result.out())
+                .results()
+                .flatMap(match -> Stream.of(match.group(1).split(",")))
+                .toList();
+    }
+
+    /** Returns the changed topics that a result gives as the reason for its exit code. */
+    private List<String> causes(Console result) {
+        JsonNode report = Operator.json(result);
+        List<JsonNode> reasons = new ArrayList<>(List.of(
+                report.path("error").path("message"), report.path("details").path("left behind")));
+        Operator.elements(report.path("findings")).stream()
+                .filter(finding -> finding.path("effect").asText().matches("BLOCKS|INCOMPLETE"))
+                .forEach(reasons::add);
+        Operator.elements(report.path("partitions")).stream()
+                .filter(row -> !row.path("arrived").asText().equals("YES"))
+                .forEach(reasons::add);
+        return flow.changedAmong(reasons.toString());
+    }
+
+    /** The documented remedy for a mirror topic that is missing, damaged, or not that of the source. */
+    private void replicateFromScratch(String topic) {
+        if (flow.isMirrored()) {
+            flow.stop(topic);
+        }
+        flow.standby().delete(topic);
+        flow.standby().delete(Administrator.colliding(topic));
+        if (flow.isMirrored() && flow.active().has(topic)) {
+            flow.operator().run("start", "--topics", flow.standby().cluster().local(topic));
+        }
+    }
+
+    private boolean hasMoved(String command, Console result) {
+        boolean moved = result.exitCode() == 0
+                || (result.exitCode() == PARTIAL_SUCCESS && !causes(result).isEmpty());
+        if (!moved) {
+            flow.history()
+                    .violation("%s exits with %d without a cause, or despite its remedy: %s"
+                            .formatted(command, result.exitCode(), Operator.json(result)));
+        }
+        return moved;
+    }
+
+    private static List<String> paired(Administrator oldSource, Administrator newSource) {
+        return List.of(
+                "--peer",
+                oldSource.cluster().name(),
+                "--source",
+                newSource.cluster().bootstrapServers());
+    }
+
+    private static String[] words(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toArray(String[]::new);
+    }
+}

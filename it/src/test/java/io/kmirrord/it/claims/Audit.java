@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.claims;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.it.claims.Damage.Harm;
+import io.kmirrord.it.fixture.Console;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Compares what {@code mirrorctl} reports with what plain clients find, in a history with another administrator. It uses no code of the product. */
+record Audit(AdminFlow flow) {
+    /** After a sync, the standby must get everything that {@code describe} does not name. */
+    void settle() {
+        if (!Patience.until(Patience.RECOVERY, () -> flow.operator().run("sync").exitCode() == 0)) {
+            flow.history().violation("sync keeps failing");
+        }
+        Map<String, TopicRules> active = TopicRules.of(flow.active().cluster());
+        boolean settled = Patience.until(Patience.CLAIM, () -> unexcused(active).isEmpty());
+        JsonNode mirror = flow.operator().describe();
+        flow.history().add("describe says " + mirror.path("health").asText() + " " + mirror.path("findings"));
+        if (!settled) {
+            flow.history().add(mirror.toString());
+            flow.history()
+                    .violation("describe keeps saying %s, but on the standby %s"
+                            .formatted(mirror.path("health").asText(), unexcused(active)));
+        }
+        flow.settled();
+    }
+
+    private List<Damage> unexcused(Map<String, TopicRules> active) {
+        List<Damage> damages = flow.clients().inspect(flow.standby().cluster(), active);
+        if (!damages.isEmpty()) {
+            JsonNode mirror = flow.operator().describe();
+            damages.removeIf(damage -> hasCause(damage) && damage.isNamedIn(mirror));
+        }
+        return damages;
+    }
+
+    /** No report excuses damage that the administrator did not cause, such as a standby that ignores a longer retention. */
+    private boolean hasCause(Damage damage) {
+        return damage.harm() == Harm.RECORDS_AT_RISK
+                ? flow.wasChangedOnStandby(damage.topic())
+                : !flow.changedAmong(damage.topic()).isEmpty();
+    }
+
+    /** An exact loss includes the records of every partition that the standby lacks. */
+    void plannedLoss() {
+        JsonNode total = Operator.json(flow.operator().run("plan failover", "-o", "json"))
+                .path("total");
+        Testbed.awaitMetadata(flow.standby().site());
+        long least = flow.clients().owedOutside(flow.standby().cluster().partitions());
+        if (total.path("certainty").asText().equals("EXACT")
+                && total.path("records").asLong() < least) {
+            flow.history()
+                    .violation("plan failover says exactly %s records, but the standby lacks partitions with %d"
+                            .formatted(total.path("records"), least));
+        }
+    }
+
+    /**
+     * Moves the applications to the standby, where they read every owed record, write to every partition, and read again.
+     *
+     * @param before the topics of the cluster that they leave
+     * @param unknowable selects the damage that the command had no means to see
+     */
+    void opened(String command, Console result, Map<String, TopicRules> before, Predicate<Damage> unknowable) {
+        Testbed.awaitMetadata(flow.standby().site());
+        Observer opened = flow.standby().cluster();
+        List<Damage> damages = flow.clients().inspect(opened, before);
+        flow.moveApplications();
+        Map<String, TopicRules> after = TopicRules.of(opened);
+        for (PlainClients.Rejection rejection : flow.clients().write(opened, after, AdminFlow.OLD_AND_NEW)) {
+            if (rejection.isAdmittedBy(after) || rejection.isAdmittedBy(before)) {
+                Harm harm = rejection.isAdmittedBy(after) ? Harm.CLOSED : Harm.WRITE_REJECTED;
+                damages.add(new Damage(rejection.partition().topic(), harm, "rejects a write: " + rejection));
+            }
+        }
+        flow.history().add("the clients find on " + opened.name() + ": " + damages);
+        JsonNode report = Operator.json(result);
+        boolean claimsAllPartitions = command.equals("failover") && result.exitCode() == 0;
+        damages.removeIf(damage -> damage.harm() != Harm.CLOSED && unknowable.test(damage));
+        damages.removeIf(damage -> damage.isNamedIn(report)
+                && !flow.changedAmong(damage.topic()).isEmpty()
+                && !(claimsAllPartitions && damage.harm() == Harm.ABSENT));
+        if (!damages.isEmpty()) {
+            flow.history()
+                    .violation("%s exits with %d, but on %s %s"
+                            .formatted(command, result.exitCode(), opened.name(), damages));
+        }
+        activeIsIntact(command, after);
+    }
+
+    /** Nothing excuses damage to the active cluster. */
+    void activeIsIntact(String command, Map<String, TopicRules> expected) {
+        List<Damage> damages = flow.clients().inspect(flow.active().cluster(), expected);
+        if (!damages.isEmpty()) {
+            flow.history().violation("after " + command + ", on the active cluster " + damages);
+        }
+    }
+
+    /** The active cluster must accept writes, and the standby must reject them for the topic that the administrator never changes. */
+    void onlyActiveIsWritable(String event) {
+        flow.write(topic -> true, List.of(Duration.ZERO));
+        Map<String, TopicRules> unchanged = TopicRules.of(flow.standby().cluster());
+        unchanged.keySet().retainAll(Set.of(flow.scenario().topic(0)));
+        if (new PlainClients()
+                .write(flow.standby().cluster(), unchanged, List.of(Duration.ZERO))
+                .isEmpty()) {
+            flow.history().violation("the standby accepts writes after " + event);
+        }
+    }
+}
