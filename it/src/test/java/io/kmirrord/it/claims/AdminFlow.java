@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -83,6 +84,7 @@ final class AdminFlow {
         } else if (step.kind() == Kind.DELETE) {
             delete(target, topic);
         } else if (target.has(topic)) {
+            String policy = target.cluster().configs(topic).get("cleanup.policy");
             switch (step.kind()) {
                 case WIDEN -> target.widen(topic, 1 + step.choice() % 2);
                 case CONFIGURE -> target.configure(topic, List.of(step.config()));
@@ -91,6 +93,11 @@ final class AdminFlow {
             }
             noteChange(target, topic);
             unseen.add(topic);
+            // A mirror delays another policy, because it removes records that the old one keeps.
+            if (isMirrored()
+                    && !Objects.equals(policy, target.cluster().configs(topic).get("cleanup.policy"))) {
+                noteChange(standby, topic);
+            }
         }
         if (duringMove) {
             clients.release(TopicRules.of(active.cluster()));

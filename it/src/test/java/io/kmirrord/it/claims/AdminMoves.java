@@ -3,6 +3,7 @@ package io.kmirrord.it.claims;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.it.claims.AdminStep.Kind;
+import io.kmirrord.it.claims.Damage.Harm;
 import io.kmirrord.it.fixture.Console;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     /** Each topic can block a move twice: with a finding, and with what remains after that was accepted. */
     private static final int ATTEMPTS = 2 * AdminStep.TOPICS + 1;
 
-    private static final Pattern OVERRIDE = Pattern.compile("--accept ([A-Z_]+(?:,[A-Z_]+)*)");
+    private static final Pattern OVERRIDE = Pattern.compile("--accept '?([A-Z_]+(?:,[A-Z_]+)*)");
     private static final List<String> SWITCHOVER_PROGRESS =
             List.of("keeps up", ": closing", "committing", Moves.COMMITTED);
 
@@ -174,7 +175,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
                 .toList();
     }
 
-    /** Returns the changed topics that a result gives as the reason for its exit code. */
+    /** Returns the topics that a result gives as the reason for its exit code, if they were changed or inherit too short a retention. */
     private List<String> causes(Console result) {
         JsonNode report = Operator.json(result);
         List<JsonNode> reasons = new ArrayList<>(List.of(
@@ -185,7 +186,13 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         Operator.elements(report.path("partitions")).stream()
                 .filter(row -> !row.path("arrived").asText().equals("YES"))
                 .forEach(reasons::add);
-        return flow.changedAmong(reasons.toString());
+        Set<String> causes = new TreeSet<>(flow.changedAmong(reasons.toString()));
+        flow.clients().inspect(flow.standby().cluster(), Map.of()).stream()
+                .filter(damage -> damage.harm() == Harm.SHORTER_DEFAULT)
+                .map(Damage::topic)
+                .filter(reasons.toString()::contains)
+                .forEach(causes::add);
+        return List.copyOf(causes);
     }
 
     /** The documented remedy for a mirror topic that is missing, damaged, or not that of the source. */

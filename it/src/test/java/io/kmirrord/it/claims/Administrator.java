@@ -88,12 +88,7 @@ record Administrator(Site site, Observer cluster, History history) {
 
     void resetConfigs(String topic) {
         configure(
-                topic,
-                answer(cluster.admin().describeConfigs(List.of(resource(topic))).all()).values().stream()
-                        .flatMap(config -> config.entries().stream())
-                        .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
-                        .map(entry -> entry.name() + "=")
-                        .toList());
+                topic, cluster.ownConfigs(topic).stream().map(key -> key + "=").toList());
     }
 
     private ConfigResource resource(String topic) {

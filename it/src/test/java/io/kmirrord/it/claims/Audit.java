@@ -41,9 +41,12 @@ record Audit(AdminFlow flow) {
 
     /** No report excuses damage that the administrator did not cause, such as a standby that ignores a longer retention. */
     private boolean hasCause(Damage damage) {
-        return damage.harm() == Harm.RECORDS_AT_RISK
-                ? flow.wasChangedOnStandby(damage.topic())
-                : !flow.changedAmong(damage.topic()).isEmpty();
+        return damage.harm() == Harm.RECORDS_AT_RISK ? flow.wasChangedOnStandby(damage.topic()) : mayBeReported(damage);
+    }
+
+    private boolean mayBeReported(Damage damage) {
+        return damage.harm() == Harm.SHORTER_DEFAULT
+                || !flow.changedAmong(damage.topic()).isEmpty();
     }
 
     /** An exact loss includes the records of every partition that the standby lacks. */
@@ -83,7 +86,7 @@ record Audit(AdminFlow flow) {
         boolean claimsAllPartitions = command.equals("failover") && result.exitCode() == 0;
         damages.removeIf(damage -> damage.harm() != Harm.CLOSED && unknowable.test(damage));
         damages.removeIf(damage -> damage.isNamedIn(report)
-                && !flow.changedAmong(damage.topic()).isEmpty()
+                && mayBeReported(damage)
                 && !(claimsAllPartitions && damage.harm() == Harm.ABSENT));
         if (!damages.isEmpty()) {
             flow.history()

@@ -11,11 +11,13 @@ record Damage(String topic, Harm harm, String text) {
         ABSENT(""),
         /** Keys go to other partitions than before. */
         WIDER(""),
-        RECORDS_MISSING("RETAINS_LESS|INHERITED_LESS|RECORDS_REMOVED|HISTORY_DELETED|BEGINNING_LOST"),
+        RECORDS_MISSING("RETAINS_LESS|RECORDS_REMOVED|HISTORY_DELETED|BEGINNING_LOST"),
         /** The configs of the topic let Kafka remove records that are owed. */
-        RECORDS_AT_RISK("RETAINS_LESS|INHERITED_LESS"),
+        RECORDS_AT_RISK("RETAINS_LESS"),
+        /** A former source keeps its brokers' default retention, so this needs no administrator. */
+        SHORTER_DEFAULT("RETAINS_LESS|HISTORY_DELETED"),
         /** By a config of the topic. */
-        WRITE_REJECTED("BREAKS_CLIENTS|INHERITED_LESS"),
+        WRITE_REJECTED("BREAKS_CLIENTS"),
         /** A write fails although the topic's configs admit it. */
         CLOSED("");
 
@@ -27,6 +29,9 @@ record Damage(String topic, Harm harm, String text) {
 
         private boolean isToldBy(JsonNode finding) {
             String reason = finding.path("reason").asText("");
+            if (reason.matches("MORE_PARTITIONS_AT_DESTINATION|SOURCE_PARTITION_MISSING")) {
+                return this == WIDER;
+            }
             return switch (finding.path("code").asText()) {
                 case "TOPIC_MISSING", "PARTITION_FAILED" -> this != CLOSED && !reason.equals("SOURCE_UNREACHABLE");
                 case "NOT_SYNCED" -> !reason.isEmpty() && reason.matches(reasons);
@@ -37,11 +42,17 @@ record Damage(String topic, Harm harm, String text) {
 
     /** The report is the JSON of a move, or of one mirror in {@code describe}. */
     boolean isNamedIn(JsonNode report) {
-        return Operator.elements(report.path("findings")).stream()
-                        .anyMatch(finding -> harm.isToldBy(finding) && names(finding.path("scope")))
+        return Operator.elements(report.path("findings")).stream().anyMatch(this::isNamedBy)
                 || Operator.elements(report.path("partitions")).stream()
                         .anyMatch(row -> !row.path("arrived").asText("YES").equals("YES") && names(row.path("topic")))
                 || (harm != Harm.CLOSED && names(report.path("details").path("left behind")));
+    }
+
+    private boolean isNamedBy(JsonNode finding) {
+        JsonNode scope = finding.path("scope");
+        return finding.path("reason").asText().equals("INHERITED_LESS")
+                ? harm == Harm.SHORTER_DEFAULT && scope.toString().contains("\"retention.ms\"")
+                : harm.isToldBy(finding) && names(scope);
     }
 
     private boolean names(JsonNode node) {

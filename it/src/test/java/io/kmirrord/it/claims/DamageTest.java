@@ -16,6 +16,8 @@ final class DamageTest {
     @Test
     void aFindingExcusesOnlyItsKindOfDamageToItsTopics() throws IOException {
         assertThat(excusedBy("NOT_SYNCED", "RECORDS_REMOVED", "s.t1")).containsExactly(Harm.RECORDS_MISSING);
+        assertThat(excusedBy("PARTITION_FAILED", "SOURCE_PARTITION_MISSING", "s.t1-2"))
+                .containsExactly(Harm.WIDER);
         assertThat(excusedBy("NOT_SYNCED", "BREAKS_CLIENTS", "s.t1")).containsExactly(Harm.WRITE_REJECTED);
         assertThat(excusedBy("NOT_SYNCED", "RECORDS_REMOVED", "s.t2")).isEmpty();
     }
@@ -23,13 +25,16 @@ final class DamageTest {
     @Test
     void theFindingsOfEveryDisasterExcuseNothing() throws IOException {
         assertThat(excusedBy("LAG_UNKNOWN", "", "s.t1-0")).isEmpty();
-        assertThat(excusedBy("PARTITION_FAILED", "SOURCE_UNREACHABLE", "s.t1-0")).isEmpty();
+        assertThat(excusedBy("PARTITION_FAILED", "SOURCE_UNREACHABLE", "s.t1-0"))
+                .isEmpty();
     }
 
     private static List<Harm> excusedBy(String code, String reason, String scope) throws IOException {
         JsonNode report = new ObjectMapper().readTree("""
                 {"partitions": [{"topic": "s.t1", "arrived": "YES"}], "findings": [{"code": "%s", "reason": "%s", "scope": ["%s"]}]}
                 """.formatted(code, reason, scope));
-        return Stream.of(Harm.values()).filter(harm -> new Damage("s.t1", harm, "").isNamedIn(report)).toList();
+        return Stream.of(Harm.values())
+                .filter(harm -> new Damage("s.t1", harm, "").isNamedIn(report))
+                .toList();
     }
 }

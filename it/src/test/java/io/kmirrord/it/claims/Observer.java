@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -107,6 +108,16 @@ record Observer(String name, String bootstrapServers, Admin admin, String topicP
                 .forEach(config ->
                         config.entries().forEach(entry -> values.put(entry.name(), String.valueOf(entry.value()))));
         return values;
+    }
+
+    /** Returns the keys that are set on a topic. */
+    List<String> ownConfigs(String topic) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, local(topic));
+        return answer(admin.describeConfigs(List.of(resource)).all()).values().stream()
+                .flatMap(config -> config.entries().stream())
+                .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                .map(ConfigEntry::name)
+                .toList();
     }
 
     static List<String> topics(Collection<TopicPartition> partitions) {

@@ -157,6 +157,14 @@ final class PlainClients {
                         rules.partitions() < expected ? Harm.ABSENT : Harm.WIDER,
                         "has %d partitions instead of %d".formatted(rules.partitions(), expected)));
             }
+            if (records.stream().anyMatch(written -> rules.expires(written.age()))
+                    && !cluster.ownConfigs(topic).contains("retention.ms")) {
+                damages.add(new Damage(
+                        topic, Harm.SHORTER_DEFAULT, "inherits too short a retention (" + rules.retention() + ")"));
+                records = records.stream()
+                        .filter(written -> !rules.expires(written.age()))
+                        .toList();
+            }
             List<String> missing = records.stream()
                     .filter(written -> !isIn(read, written))
                     .map(written -> written.position().partition().partition() + "@"

@@ -29,9 +29,14 @@ record TopicRules(int partitions, Map<String, String> configs) {
     /** A record is superseded if its partition has a later one with the same key. */
     boolean mayRemove(Duration age, boolean superseded) {
         String policy = config("cleanup.policy");
-        boolean expires =
-                isBelow("retention.ms", age.plus(HORIZON).toMillis()) || isBelow("retention.bytes", LARGE_BYTES);
-        return (policy.contains("delete") && expires) || (policy.contains("compact") && superseded);
+        return expires(age)
+                || (policy.contains("delete") && isBelow("retention.bytes", LARGE_BYTES))
+                || (policy.contains("compact") && superseded);
+    }
+
+    boolean expires(Duration age) {
+        return config("cleanup.policy").contains("delete")
+                && isBelow("retention.ms", age.plus(HORIZON).toMillis());
     }
 
     boolean admits(Duration age) {
