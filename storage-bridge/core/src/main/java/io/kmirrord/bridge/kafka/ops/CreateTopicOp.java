@@ -86,6 +86,8 @@ final class CreateTopicOp {
         List<ApiMessageAndVersion> records = new ArrayList<>();
         List<PartitionRecord> partitions = new ArrayList<>();
         records.add(FenceRecords.record(request.topicId(), request.fence()));
+        // The id is the source's, so a deleted topic of this cluster can have left its limit under it.
+        records.addAll(RpoRecords.ended(members, controller, request.topicId()));
         for (ApiMessageAndVersion record : created.records()) {
             if (record.message() instanceof TopicRecord topic) {
                 topic.setTopicId(id);
