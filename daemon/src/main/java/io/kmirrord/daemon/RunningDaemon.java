@@ -26,6 +26,7 @@ import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.source.profile.SourceProfiles;
 import io.kmirrord.daemon.verify.ClusterConnector;
 import io.kmirrord.daemon.verify.Verifier;
+import io.kmirrord.daemon.writable.WriteChecks;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
@@ -123,6 +124,7 @@ final class RunningDaemon implements AutoCloseable {
         HoldService.start(requests, coordination.controller(), config.runtime().backoff(), System::currentTimeMillis);
         rpo = startRpo(
                 new RpoParts(topic, writer, hello.nodeId(), config.runtime().backoff()), sources, status);
+        new WriteChecks(bridge, System::currentTimeMillis).start(requests);
         topic.listen(requests);
         verifier = new Verifier(new Verifier.Parts(
                 topic,

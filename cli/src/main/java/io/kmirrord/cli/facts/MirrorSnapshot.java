@@ -93,6 +93,11 @@ public record MirrorSnapshot(
                         : "; closest match: '" + Nearest.to(mirror, names) + "'");
     }
 
+    /** Returns this with other reports of skipped items. */
+    public MirrorSnapshot withReports(Map<String, RecordValue.SyncReport> reports) {
+        return new MirrorSnapshot(mirror, definition, revision, topics, states, reports, verifications, drilled);
+    }
+
     /** Returns the mapping between the source's topic names and those on the mirror's cluster. */
     public TopicNames topicNames() {
         return TopicNames.of(definition.config());

@@ -48,9 +48,9 @@ public record Observation(
     /** A daemon writes progress of each mirror every 10 s; both times are of its own clock. */
     private static final long REPORTS_MS = 30_000;
 
-    /** Returns an observation that needed no request to a broker. Only its lag and loss are meaningful. */
-    public static Observation ofReports(MirrorSnapshot facts, Map<PartitionId, PartitionProgress> progress) {
-        return new Observation(facts, progress, new Heartbeats(Map.of(), Map.of(), 0), Map.of(), Map.of(), Set.of());
+    /** Returns this with another state of the mirror. */
+    public Observation with(MirrorSnapshot other) {
+        return new Observation(other, progress, heartbeats, topics, minInSync, brokers);
     }
 
     /** Returns the evidence about the topics with matching names. */
@@ -116,10 +116,20 @@ public record Observation(
                         replicas.inSync(),
                         replicas.assigned(),
                         minInSync.getOrDefault(desired.topic(), -1),
-                        differences(desired, partition)),
+                        differences(desired, partition),
+                        isDeleted(desired, state, topic)),
                 report == null || report.lagMs() < 0 ? -1 : report.lagMs() + heartbeats.silentMs(leader),
                 report != null && report.sourceAwaySinceMs() >= 0,
                 report != null && report.yielding());
+    }
+
+    /** Once a partition has stopped, its topic is an ordinary one, which the operator may delete. */
+    private static boolean isDeleted(
+            StateView.DesiredTopic desired, @Nullable Recorded state, @Nullable DestinationTopic topic) {
+        return state != null
+                && state.state() != StateName.STOPPED
+                && state.id().generation() >= desired.generation()
+                && !Reason.ofTopic(desired, true, topic).isEmpty();
     }
 
     /** @param replicating whether the report is from the daemon that replicates the partition now */

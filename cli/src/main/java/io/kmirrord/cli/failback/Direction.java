@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster that took the selected topics over last, and the cluster that is to mirror them from it. Immutable. */
@@ -249,6 +250,15 @@ public final class Direction {
     /** Returns the topics that the returned cluster does not mirror yet, as the active cluster has them. */
     List<MirrorTopic> pending() {
         return List.copyOf(pending);
+    }
+
+    /** Returns the names of the same topics, by their mirror on the active cluster. */
+    public Map<String, Set<String>> pendingByMirror() {
+        return pending.stream()
+                .collect(Collectors.groupingBy(
+                        topic -> topic.mirror().mirror(),
+                        TreeMap::new,
+                        Collectors.mapping(MirrorTopic::name, Collectors.toSet())));
     }
 
     /** Returns the topics that the returned cluster already mirrors, as it has them. */

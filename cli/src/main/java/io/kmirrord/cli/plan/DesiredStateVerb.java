@@ -15,7 +15,7 @@ public enum DesiredStateVerb {
     RECOVER;
 
     /** Returns whether mirroring ends for good. */
-    boolean stops() {
+    public boolean stops() {
         return this == STOP || this == FAILOVER || this == DRILL || this == PROMOTE || this == SWITCHOVER;
     }
 

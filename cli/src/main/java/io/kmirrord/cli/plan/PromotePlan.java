@@ -40,6 +40,6 @@ public record PromotePlan(String mirror, TopicPatterns patterns, Duration quiet)
 
     /** Returns a request; the parameters are those of {@link DaemonRequest.PromotionCheck}. */
     public DaemonRequest request(long stoppedMs, long expiresMs) {
-        return new DaemonRequest.PromotionCheck(patterns.texts(), quiet.toMillis(), stoppedMs, expiresMs);
+        return new DaemonRequest.PromotionCheck(patterns.texts(), quiet.toMillis(), stoppedMs, expiresMs, true);
     }
 }

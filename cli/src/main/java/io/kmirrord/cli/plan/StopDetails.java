@@ -4,20 +4,19 @@ package io.kmirrord.cli.plan;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.PartitionProgress;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,8 +48,8 @@ public record StopDetails(
 
     private static final String TOPIC = "stopped.";
 
-    /** Reads it off the states of the topics that were to be stopped. */
-    public static StopDetails of(MirrorSnapshot facts, List<Goal> goals, Map<PartitionId, PartitionProgress> progress) {
+    /** Reads it off the states of the topics that were to be stopped, and the evidence about them. */
+    public static StopDetails of(MirrorSnapshot facts, List<Goal> goals, Evidence evidence) {
         var positions = new TreeMap<String, String>();
         var aborted = 0L;
         long rewound = 0;
@@ -77,27 +76,23 @@ public record StopDetails(
                                     + text(entry.getValue().position()) + "+" + aborted(desired, entry))
                             .collect(Collectors.joining(",")));
         }
-        return new StopDetails(
-                aborted,
-                loss(facts, positions.keySet(), progress),
-                rewound,
-                positions,
-                older(facts, positions.keySet()));
+        return new StopDetails(aborted, loss(evidence), rewound, positions, older(evidence));
     }
 
-    private static Map<String, String> older(MirrorSnapshot facts, Set<String> topics) {
-        return facts.notSynced().values().stream()
+    private static Map<String, String> older(Evidence evidence) {
+        return evidence.reports().values().stream()
                 .flatMap(report -> report.skipped().stream())
-                .filter(one -> SkipReasons.SOURCE_ONLY.contains(one.reason()) && topics.contains(one.name()))
+                .filter(one -> SkipReasons.SOURCE_ONLY.contains(one.reason()))
                 .collect(Collectors.toMap(one -> "topic " + one.name(), Skipped::text, (one, two) -> one));
     }
 
     /** Returns what a stop of topics leaves behind, or has left behind. It is never exact: the source is not queried. */
-    public static Quantity loss(
-            MirrorSnapshot facts, Set<String> topics, Map<PartitionId, PartitionProgress> progress) {
-        List<Quantity> parts = Observation.ofReports(facts, progress).evidence(topics::contains).partitions().stream()
-                .map(Loss::of)
-                .toList();
+    public static Quantity loss(Evidence evidence) {
+        Map<String, Quantity> byTopic = new TreeMap<>();
+        evidence.partitions()
+                .forEach(one ->
+                        byTopic.merge(one.topic(), Loss.of(one), (some, more) -> Quantity.sum(List.of(some, more), 0)));
+        Collection<Quantity> parts = Loss.withMissingTopics(byTopic, evidence).values();
         return parts.isEmpty() ? new Quantity.Unknown(Observation.NOT_QUERIED) : Quantity.sum(parts, 0);
     }
 

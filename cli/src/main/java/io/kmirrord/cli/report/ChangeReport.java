@@ -6,6 +6,7 @@ import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.statemachine.assessment.MoveEffect;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param partitions how far each got; empty unless the command waited
  * @param details what a daemon answered besides
  * @param recoveryPoint null unless a consistent failover reports it
+ * @param findings of a stop, failover, promotion, switchover or failback; empty for other commands
  */
 public record ChangeReport(
         String verb,
@@ -31,7 +33,8 @@ public record ChangeReport(
         List<PartitionResult> partitions,
         List<String> notes,
         Map<String, String> details,
-        @Nullable RecoveryPoint recoveryPoint)
+        @Nullable RecoveryPoint recoveryPoint,
+        List<MoveFinding> findings)
         implements Report {
     /** Key among the details: the summary of {@link #recoveryPoint}. */
     public static final String RECOVERY_POINT = "recovery point";
@@ -63,12 +66,12 @@ public record ChangeReport(
             List<PartitionResult> partitions,
             List<String> notes,
             Map<String, String> details) {
-        this(verb, mirror, phase, steps, partitions, notes, details, null);
+        this(verb, mirror, phase, steps, partitions, notes, details, null, List.of());
     }
 
     /** Returns the same with the recovery point of a consistent failover. */
     public ChangeReport with(RecoveryPoint point) {
-        return new ChangeReport(verb, mirror, phase, steps, partitions, notes, details, point)
+        return new ChangeReport(verb, mirror, phase, steps, partitions, notes, details, point, findings)
                 .with(
                         RecoveryPointReport.notes(mirror, point),
                         Map.of(RECOVERY_POINT, RecoveryPointReport.summary(point)));
@@ -86,12 +89,36 @@ public record ChangeReport(
                 partitions,
                 Stream.concat(notes.stream(), moreNotes.stream()).toList(),
                 all,
-                recoveryPoint);
+                recoveryPoint,
+                findings);
     }
 
     /** Returns the same with other results. */
     public ChangeReport withPartitions(List<PartitionResult> results) {
-        return new ChangeReport(verb, mirror, phase, steps, results, notes, details, recoveryPoint);
+        return new ChangeReport(verb, mirror, phase, steps, results, notes, details, recoveryPoint, findings);
+    }
+
+    /** Returns the same with further findings. */
+    public ChangeReport withFindings(List<MoveFinding> more) {
+        return new ChangeReport(
+                verb,
+                mirror,
+                phase,
+                steps,
+                partitions,
+                notes,
+                details,
+                recoveryPoint,
+                Stream.concat(findings.stream(), more.stream()).distinct().toList());
+    }
+
+    /** Returns whether every partition has reached its goal. */
+    public boolean allDone() {
+        return missing().isEmpty();
+    }
+
+    private boolean hasIncompleteFinding() {
+        return phase != Phase.DRY_RUN && findings.stream().anyMatch(one -> one.effect() == MoveEffect.INCOMPLETE);
     }
 
     @Override
@@ -99,8 +126,8 @@ public record ChangeReport(
         if (details.containsKey(LEFT_BEHIND) || details.containsKey(NOT_CONSISTENT)) {
             return ExitCode.PARTIAL;
         }
-        if (partitions.stream().allMatch(partition -> partition.arrived() == GoalStatus.YES)) {
-            return ExitCode.OK;
+        if (allDone()) {
+            return hasIncompleteFinding() ? ExitCode.PARTIAL : ExitCode.OK;
         }
         return phase == Phase.OUT_OF_TIME ? ExitCode.TIMEOUT : ExitCode.PARTIAL;
     }
@@ -114,7 +141,11 @@ public record ChangeReport(
             case DRY_RUN -> text + (steps.isEmpty() ? "nothing to do" : "nothing written (--dry-run)");
             case ACKNOWLEDGED -> text + "request written; not waiting for completion (--no-wait)";
             case ENDED, OUT_OF_TIME ->
-                text + ended() + (details.containsKey(LEFT_BEHIND) ? ", but the destination may be incomplete" : "");
+                text
+                        + ended()
+                        + (details.containsKey(LEFT_BEHIND) || (allDone() && hasIncompleteFinding())
+                                ? ", but the destination may be incomplete"
+                                : "");
         };
     }
 
@@ -144,6 +175,7 @@ public record ChangeReport(
             steps.forEach(step -> lines.add("  would " + step));
         }
         details.forEach((key, value) -> lines.add("  " + key + ": " + value));
+        MoveFinding.lines(findings).forEach(line -> lines.add("  " + line));
         notes.forEach(note -> lines.add("  " + note));
         if (!missing().isEmpty()) {
             lines.add(table());

@@ -80,7 +80,7 @@ public record LagReport(
                             + total.asOf());
         }
         uncounted.forEach(finding -> text.append(System.lineSeparator())
-                .append("not counted: " + finding + "; run `mirrorctl describe " + mirror + "`"));
+                .append("possibly not counted: " + finding + "; run `mirrorctl describe " + mirror + "`"));
         return text.toString();
     }
 

@@ -15,7 +15,6 @@ import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param readinessUnknown partitions whose ISR or {@code min.insync.replicas} could not be read
  * @param missingTopics matching topics that are not replicated, or only in part
  * @param warnings other findings, and consequences of the operation
+ * @param findings with their effects on the operation
+ * @param notes the warnings that are not findings
  * @param opened topics that would become writable
  */
 public record PlanReport(
@@ -58,21 +59,14 @@ public record PlanReport(
         int readinessUnknown,
         List<String> missingTopics,
         List<String> warnings,
+        List<MoveFinding> findings,
+        @JsonIgnore List<String> notes,
         @JsonIgnore int opened)
         implements Report {
     private static final int GROUPS_SHOWN = 10;
 
     private static final String EXACTLY_ONCE =
             "exactly-once applications, including Kafka Streams, can have wrong state after a failover, without any error; keep them stopped until you have rebuilt it: /usr/share/doc/kmirrord/runbooks/failover.md#recover-exactly-once-applications";
-
-    /** Findings that affect the result and have no line of their own. */
-    private static final Set<FindingCode> WARNINGS = EnumSet.of(
-            FindingCode.PARTITION_FAILED,
-            FindingCode.REPLICA_DIFFERS,
-            FindingCode.PAUSED,
-            FindingCode.DISCOVERY_STALE,
-            FindingCode.SYNC_STALE,
-            FindingCode.NOT_SYNCED);
 
     /**
      * Reads it off what is known of a mirror.
@@ -82,6 +76,7 @@ public record PlanReport(
     public static PlanReport of(
             String verb,
             MirrorReport mirror,
+            List<MoveFinding> findings,
             String destinationClusterId,
             Map<TopicPartition, Long> open,
             Heartbeats heartbeats) {
@@ -114,6 +109,7 @@ public record PlanReport(
         transactions.values().removeIf(offset -> offset < 0);
         var partitions =
                 live.stream().flatMap(topic -> topic.partitions().stream()).toList();
+        List<String> notes = notes(verb, mirror);
         return new PlanReport(
                 verb,
                 mirror.mirror(),
@@ -133,17 +129,25 @@ public record PlanReport(
                         .filter(one -> one.isActive() && one.local().isMinIsrUnknown())
                         .count(),
                 scope(mirror, FindingCode.TOPIC_MISSING),
-                Stream.of(
-                                mirror.notSynced().stream()
-                                        .filter(one -> SkipReasons.SOURCE_ONLY.contains(one.reason()))
-                                        .map(one -> one.kind() + " " + one.name() + " " + one.text()),
-                                mirror.findings().stream()
-                                        .filter(finding -> WARNINGS.contains(finding.code()))
-                                        .map(FindingReport::text),
-                                verb.equals("failover") ? Stream.of(EXACTLY_ONCE) : Stream.<String>empty())
-                        .flatMap(texts -> texts)
-                        .toList(),
+                Stream.concat(texts(mirror, findings), notes.stream()).toList(),
+                findings,
+                notes,
                 live.size());
+    }
+
+    private static Stream<String> texts(MirrorReport mirror, List<MoveFinding> findings) {
+        return mirror.findings().stream()
+                .filter(one -> findings.stream().anyMatch(relevant -> relevant.code() == one.code()))
+                .map(FindingReport::text);
+    }
+
+    private static List<String> notes(String verb, MirrorReport mirror) {
+        return Stream.concat(
+                        mirror.notSynced().stream()
+                                .filter(one -> SkipReasons.SOURCE_ONLY.contains(one.reason()))
+                                .map(one -> one.kind() + " " + one.name() + " " + one.text()),
+                        verb.equals("failover") ? Stream.of(EXACTLY_ONCE) : Stream.empty())
+                .toList();
     }
 
     private static List<String> scope(MirrorReport mirror, FindingCode code) {
@@ -168,7 +172,8 @@ public record PlanReport(
             lines.add((loss.offsets() == null ? "reason: " : "there may be more: ") + loss.reason());
         }
         if (loss.offsets() != null && !loss.offsets().equals(total.records())) {
-            lines.add("including gaps, the loss is " + loss.text());
+            lines.add("including gaps" + (missingTopics.isEmpty() ? "" : " and missing topics") + ", the loss is "
+                    + loss.text());
         }
         if (!missingTopics.isEmpty()) {
             lines.add("matching topics that are not replicated, or only in part: " + Texts.some(missingTopics));
@@ -188,13 +193,23 @@ public record PlanReport(
                         + " --all`");
             }
         }
-        warnings.forEach(warning -> lines.add("warning: " + warning));
+        lines.addAll(findingsAndWarnings());
         String table = table();
         if (!table.isEmpty()) {
             lines.add("");
             lines.add(table);
         }
         return String.join(System.lineSeparator(), lines);
+    }
+
+    private List<String> findingsAndWarnings() {
+        List<String> lines = new ArrayList<>(MoveFinding.lines(findings));
+        if (findings.stream().anyMatch(MoveFinding::blocks)) {
+            lines.add("what to do: follow the advice of `mirrorctl describe " + mirror
+                    + "`, select the other topics with --topics, or name the findings with --accept");
+        }
+        notes.forEach(warning -> lines.add("warning: " + warning));
+        return lines;
     }
 
     private String missing() {

@@ -2,24 +2,18 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.CutDetails;
-import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
-import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.progress.GoalCheck;
-import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ChangeReport.Phase;
 import io.kmirrord.cli.report.HistoryReport;
-import io.kmirrord.cli.rpo.RpoEffects;
-import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -29,17 +23,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out a plan: writes it, waits for the partitions, and records the result. For one thread.
  *
  * @param awaitsLeaders whether partitions without a leader are waited for
  * @param review completes the report of a change before it is printed and recorded
+ * @param opening null unless the change stops topics
  */
 record Change(
         ClusterVerb verb,
@@ -48,13 +42,20 @@ record Change(
         String mirror,
         Stamp stamp,
         boolean awaitsLeaders,
-        UnaryOperator<ChangeReport> review) {
-    Change(ClusterVerb verb, ChangeOptions options, String name, String mirror, Stamp stamp, boolean awaitsLeaders) {
-        this(verb, options, name, mirror, stamp, awaitsLeaders, UnaryOperator.identity());
+        UnaryOperator<ChangeReport> review,
+        @Nullable Opening opening) {
+    Change(
+            ClusterVerb verb,
+            ChangeOptions options,
+            String name,
+            String mirror,
+            Stamp stamp,
+            UnaryOperator<ChangeReport> review) {
+        this(verb, options, name, mirror, stamp, true, review, null);
     }
 
     Change(ClusterVerb verb, ChangeOptions options, String name, String mirror, Stamp stamp) {
-        this(verb, options, name, mirror, stamp, true);
+        this(verb, options, name, mirror, stamp, UnaryOperator.identity());
     }
 
     /** Decides on the newest view, writes what has nothing to wait for, and returns the plan; prints nothing. */
@@ -69,7 +70,7 @@ record Change(
     int run(Destination destination, Function<StateView, Plan> decide) {
         var plan = destination.readToEnd(decide);
         if (options.dryRun()) {
-            return verb.print(report(plan, Phase.DRY_RUN, List.of(), Map.of()));
+            return verb.print(unawaited(plan, Phase.DRY_RUN, Map.of()));
         }
         write(destination, plan);
         if (!options.waits()) {
@@ -114,7 +115,7 @@ record Change(
     }
 
     int acknowledged(Destination destination, Plan plan, Map<String, String> details) {
-        return verb.print(finish(destination, plan, report(plan, Phase.ACKNOWLEDGED, List.of(), details), Map.of()));
+        return verb.print(finish(destination, plan, unawaited(plan, Phase.ACKNOWLEDGED, details), Map.of()));
     }
 
     /**
@@ -128,52 +129,19 @@ record Change(
             Waiter waiter,
             Map<String, String> details,
             List<PartitionResult> settled) {
-        return verb.print(complete(destination, plan, waiter, details, settled));
-    }
-
-    /** As {@link #await}, and returns the report instead of printing it. */
-    ChangeReport complete(
-            Destination destination,
-            Plan plan,
-            Waiter waiter,
-            Map<String, String> details,
-            List<PartitionResult> settled) {
-        var results = new ArrayList<PartitionResult>(settled);
+        List<PartitionResult> results = new ArrayList<>(settled);
         if (!plan.goals().isEmpty()) {
             results.addAll(waiter.results(mirror, plan.goals()));
         }
+        return verb.print(complete(destination, plan, details, results));
+    }
+
+    /** Records the result of a wait, and returns its report. */
+    ChangeReport complete(
+            Destination destination, Plan plan, Map<String, String> details, List<PartitionResult> results) {
         var phase = GoalCheck.ended(results) ? Phase.ENDED : Phase.OUT_OF_TIME;
         var shown = new TreeMap<>(details);
         var recorded = new TreeMap<String, String>();
-        Map<String, String> bounds = Map.of();
-        if (plan.goals().stream().anyMatch(goal -> goal.desired() == Desired.STOPPED)) {
-            Set<String> topics = plan.goals().stream().map(Goal::topic).collect(Collectors.toSet());
-            var progress = destination.progressAtHand(mirror, topics::contains);
-            var stopped =
-                    destination.read(view -> StopDetails.of(MirrorSnapshot.of(view, mirror), plan.goals(), progress));
-            recorded.putAll(stopped.details());
-            // These compare with the source, and report their own result.
-            if (!name.equals("promote") && !name.equals("switchover")) {
-                String loss = Figure.of(stopped.loss()).text();
-                shown.put(StopDetails.LOSS, loss);
-                recorded.put(StopDetails.LOSS, loss);
-                shown.putAll(stopped.older());
-                // A topic that was deleted on the destination counts as done, but has none of its records.
-                Set<String> incomplete = results.stream()
-                        .filter(one ->
-                                one.arrived() != GoalStatus.YES || one.partition() == PartitionResult.WHOLE_TOPIC)
-                        .map(PartitionResult::topic)
-                        .collect(Collectors.toSet());
-                bounds = destination.read(view -> RpoEffects.bounds(view, mirror, topics, incomplete));
-                recorded.putAll(bounds);
-            }
-            if (stopped.missing() > 0) {
-                shown.put(StopDetails.MISSING, Long.toString(stopped.missing()));
-            }
-            if (stopped.abortedTransactions() > 0) {
-                shown.put(StopDetails.ABORTED, Long.toString(stopped.abortedTransactions()));
-            }
-        }
         if (CutDetails.concern(plan.goals())) {
             var cut = destination.read(view -> CutDetails.of(MirrorSnapshot.of(view, mirror), plan.goals()));
             recorded.putAll(cut.details());
@@ -181,8 +149,13 @@ record Change(
                 shown.put(CutDetails.RECORDS, cut.summary(mirror));
             }
         }
-        ChangeReport reviewed =
-                review.apply(report(plan, phase, results, shown).with(RpoEffects.conditions(bounds), bounds));
+        ChangeReport report = report(plan, phase, results, shown);
+        if (opening != null) {
+            Opening.Result opened = opening.review(report, plan.goals(), options.timeout(), awaitsLeaders);
+            report = opened.report();
+            recorded.putAll(opened.recorded());
+        }
+        ChangeReport reviewed = review.apply(report);
         for (String key : List.of(ChangeReport.LEFT_BEHIND, ChangeReport.RECOVERY_POINT, ChangeReport.NOT_CONSISTENT)) {
             Optional.ofNullable(reviewed.details().get(key)).ifPresent(value -> recorded.put(key, value));
         }
@@ -218,6 +191,11 @@ record Change(
                 error,
                 List.of(stamp.outcome(
                         mirror, false, reason, verb.context().clock().millis(), details)));
+    }
+
+    private ChangeReport unawaited(Plan plan, Phase phase, Map<String, String> details) {
+        ChangeReport report = report(plan, phase, List.of(), details);
+        return opening == null ? report : opening.preview(report);
     }
 
     private ChangeReport report(Plan plan, Phase phase, List<PartitionResult> results, Map<String, String> details) {

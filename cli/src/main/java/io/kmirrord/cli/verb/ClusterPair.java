@@ -9,9 +9,13 @@ import io.kmirrord.cli.failback.OlderRecords;
 import io.kmirrord.cli.failback.ReverseMirror;
 import io.kmirrord.cli.failback.Side;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +126,21 @@ final class ClusterPair implements AutoCloseable {
         List<String> uploaded =
                 divergence.below(of(returned).look(lookup -> lookup.uploadedEnds(divergence.truncated())));
         return new FailbackPlan(verb.mirror, direction, reverse, divergence, older(direction), uploaded, liveGroups);
+    }
+
+    /**
+     * Returns the findings of the stopped mirrors that a failback reverses.
+     *
+     * @throws CliException NO_FAILBACK if one of them blocks it
+     */
+    List<MoveFinding> requireUnblocked(Direction direction, Set<String> accepted) {
+        List<MoveFinding> findings = new ArrayList<>();
+        direction
+                .pendingByMirror()
+                .forEach((mirror, topics) -> findings.addAll(of(direction.active())
+                        .change(active -> new MoveCheck(verb, active, mirror, Move.FAILBACK, topics::contains, accepted)
+                                .require(Duration.ZERO, CliError.NO_FAILBACK))));
+        return findings;
     }
 
     /** Reads what the cluster that is, or becomes, active lacks of the other one's history. */

@@ -21,6 +21,7 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.RecoveryPointReport;
 import io.kmirrord.cli.report.RecoverySetsReport;
+import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,6 +63,9 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
         Plan request = destination.readToEnd(view -> plan.request(view, stamp, key, expiresMs, drill));
         Change change = new Change(verb, options, VERB, mirror(), stamp);
         Waiter waiter = change.waiter(destination, "the failover may still start or be running; " + again());
+        Predicate<String> selected =
+                Snapshot.wanted(plan.patterns()).and(topic -> !plan.excludes().matches(topic));
+        Opening opening = Opening.before(new MoveCheck(verb, destination, mirror(), Move.FAILOVER, selected, Set.of()));
         destination.write(request.records());
         verb.note(VERB + " " + mirror() + ": waiting for the mirror's coordinator");
         Outcome outcome = requests().await(waiter, key).orElseThrow(() -> timedOut(change, unanswered(expiresMs)));
@@ -84,7 +89,8 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
                         stamp,
                         true,
                         report -> review(report, outcome)
-                                .with(drill ? List.of(DrillMarks.ending(mirror())) : List.of(), Map.of()))
+                                .with(drill ? List.of(DrillMarks.ending(mirror())) : List.of(), Map.of()),
+                        opening)
                 .await(destination, served, partitions, Map.of(), List.of());
     }
 
@@ -171,7 +177,7 @@ record ConsistentRun(MirrorVerb verb, Destination destination, ConsistentPlan pl
         if (sets.confirmLoss() > plan.confirmedLoss()) {
             throw noRecoveryPoint(sets.refusal(), sets, "", selection);
         }
-        Figure loss = StopCommand.loss(destination, mirror(), Set.copyOf(preview.topics()));
+        Figure loss = StopCommand.loss(verb, destination, Set.copyOf(preview.topics()));
         List<String> lines = new ArrayList<>();
         lines.add("--consistent " + StopCommand.effect(preview.topics(), loss));
         lines.addAll(RecoveryPointReport.preview(Objects.requireNonNull(preview.recoveryPoint())));

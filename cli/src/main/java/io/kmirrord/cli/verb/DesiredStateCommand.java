@@ -8,8 +8,10 @@ import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
@@ -69,7 +71,11 @@ class DesiredStateCommand extends MirrorVerb {
             UnaryOperator<ChangeReport> review = stops()
                     ? new ForgottenTopics(this, destination, topics.patterns())::addTo
                     : UnaryOperator.identity();
-            return new Change(this, change, verb.toString(), mirror, agreed, awaitsLeaders(), review)
+            Opening opening = verb.stops()
+                    ? Opening.before(new MoveCheck(
+                            this, destination, mirror, Move.FAILOVER, Snapshot.wanted(topics.patterns()), Set.of()))
+                    : null;
+            return new Change(this, change, verb.toString(), mirror, agreed, awaitsLeaders(), review, opening)
                     .run(destination, view -> plan.decide(view, agreed));
         }
     }

@@ -5,6 +5,10 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.MoveFinding;
+import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Map;
@@ -59,19 +63,25 @@ final class FailbackCommand extends MirrorVerb {
         try (ClusterPair pair = new ClusterPair(this, clusters.peer)) {
             FailbackPlan plan = pair.failback(patterns, clusters.source);
             FailbackPlan.Consent consent = clusters.consent(confirmedLoss);
+            List<MoveFinding> findings = pair.requireUnblocked(plan.direction(), clusters.accept.names());
             if (change.dryRun()) {
-                return print(plan.preview(consent));
+                return print(plan.preview(consent).withFindings(findings));
             }
             plan.requireStandby(consent);
             plan.requireConsent(consent);
             agreement.require(this, VERB, plan.steps());
             PairedCluster cluster = pair.of(plan.direction().returned());
             List<String> warnings = pair.rpoWarnings(plan.direction(), plan.reverse());
-            return cluster.change(returned -> reverse(cluster, returned, plan, warnings));
+            return cluster.change(returned -> reverse(cluster, returned, plan, warnings, findings));
         }
     }
 
-    private int reverse(PairedCluster cluster, Destination returned, FailbackPlan plan, List<String> warnings) {
+    private int reverse(
+            PairedCluster cluster,
+            Destination returned,
+            FailbackPlan plan,
+            List<String> warnings,
+            List<MoveFinding> findings) {
         Reversal reversal = new Reversal(this, VERB, change, returned, plan.reverse());
         if (plan.reverse().create().isPresent() && !reversal.check()) {
             return ExitCode.REFUSED;
@@ -83,7 +93,17 @@ final class FailbackCommand extends MirrorVerb {
                 plan.direction().started(),
                 plan.divergence().written(),
                 confirmConsumers,
-                report -> plan.review(report).with(warnings, Map.of()));
+                report -> plan.review(report)
+                        .with(warnings, Map.of())
+                        .withFindings(findings)
+                        .withFindings(ofReverseMirror(returned, report)));
+    }
+
+    private List<MoveFinding> ofReverseMirror(Destination returned, ChangeReport started) {
+        Set<String> names =
+                started.partitions().stream().map(PartitionResult::topic).collect(Collectors.toSet());
+        return new MoveCheck(this, returned, started.mirror(), Move.FAILBACK, names::contains, clusters.accept.names())
+                .findings().stream().map(MoveFinding::afterChange).toList();
     }
 
     /**

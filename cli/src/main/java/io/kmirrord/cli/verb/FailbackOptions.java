@@ -3,6 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.failback.FailbackPlan;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that {@code failback} and {@code plan failback} share. Filled by the parser. */
@@ -27,6 +28,9 @@ final class FailbackOptions {
             description =
                     "The named cluster that the applications use. Required unless only that cluster was written after the failover, and no group consumes the topics on the other one.")
     private Optional<String> active = Optional.empty();
+
+    @Mixin
+    AcceptOption accept = new AcceptOption();
 
     FailbackPlan.Consent consent(long confirmedLoss) {
         return new FailbackPlan.Consent(confirmedLoss, active);

@@ -7,10 +7,12 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.report.MirrorReport;
+import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.report.PlanReport;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.LiveEvidence;
+import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.survey.SurveyResult;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import picocli.CommandLine;
@@ -68,9 +71,28 @@ class PlanCommand extends MirrorVerb {
         }
     }
 
+    /** Adds the option that only a promotion has. */
+    private static final class Promote extends PlanCommand {
+        @Mixin
+        AcceptOption accept = new AcceptOption();
+
+        Promote() {
+            super(DesiredStateVerb.PROMOTE);
+        }
+
+        @Override
+        Set<String> accepted() {
+            return accept.names();
+        }
+    }
+
+    Set<String> accepted() {
+        return Set.of();
+    }
+
     static CommandLine line(DesiredStateVerb verb) {
         return Verbs.named(
-                verb == DesiredStateVerb.FAILOVER ? new Failover() : new PlanCommand(verb),
+                verb == DesiredStateVerb.FAILOVER ? new Failover() : new Promote(),
                 verb.toString(),
                 "Previews the effect of " + verb + " without changing anything.",
                 "Reads the source's end offsets through the coordinator; if that fails, the loss is a lower bound from the last reports. Shows the records, bytes and time not yet replicated, open transactions, partitions that cannot become writable, consumer groups whose offsets are not synced, and topics with recent writes on the source.");
@@ -85,6 +107,7 @@ class PlanCommand extends MirrorVerb {
             var report = PlanReport.of(
                     verb.toString(),
                     seen,
+                    MoveFinding.of(verb == DesiredStateVerb.PROMOTE ? Move.PROMOTE : Move.FAILOVER, seen, accepted()),
                     destination.clusterId(),
                     destination.openTransactions(seen.led()),
                     heartbeats);

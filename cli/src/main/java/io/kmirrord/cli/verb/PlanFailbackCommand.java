@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.StartRequestPlan;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Mixin;
 final class PlanFailbackCommand extends StartCommand {
     private static final List<String> OF_START =
             List.of("--exclude", "--overwrite-local", "--replace-empty", "--confirm-cut", "--from");
-    private static final List<String> OF_FAILBACK = List.of("--peer", "--source", "--active");
+    private static final List<String> OF_FAILBACK = List.of("--peer", "--source", "--active", "--accept");
 
     @Mixin
     private FailbackOptions clusters = new FailbackOptions();
@@ -44,7 +45,9 @@ final class PlanFailbackCommand extends StartCommand {
             throw CliError.CONTRADICTION.with("--cluster", option);
         });
         try (ClusterPair pair = new ClusterPair(this, clusters.peer)) {
-            return print(pair.failback(topics.patterns(), clusters.source).preview(clusters.consent(confirmedLoss)));
+            FailbackPlan plan = pair.failback(topics.patterns(), clusters.source);
+            return print(plan.preview(clusters.consent(confirmedLoss))
+                    .withFindings(pair.requireUnblocked(plan.direction(), clusters.accept.names())));
         }
     }
 

@@ -11,11 +11,13 @@ import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,9 @@ final class PromoteCommand extends MirrorVerb {
     @Mixin
     private Confirmation agreement = new Confirmation();
 
+    @Mixin
+    private AcceptOption accept = new AcceptOption();
+
     /** Of both comparisons, for the report. */
     private final Set<String> notes = new LinkedHashSet<>();
 
@@ -66,6 +71,8 @@ final class PromoteCommand extends MirrorVerb {
         Stamp stamp = context().stamp();
         PromotePlan plan = new PromotePlan(mirror, topics.patterns(), Durations.parse(quietPeriod));
         try (Destination destination = open(false)) {
+            MoveCheck check = new MoveCheck(
+                    this, destination, mirror, Move.PROMOTE, Snapshot.wanted(plan.patterns()), accept.names());
             List<String> names = destination.readToEnd(view -> plan.topics(view, Long.MAX_VALUE));
             if (!change.dryRun() && (!names.isEmpty() || destination.read(plan::awaitsTopics))) {
                 requireCurrentCoordinator(destination);
@@ -77,6 +84,10 @@ final class PromoteCommand extends MirrorVerb {
                                 + " destination: " + Texts.some(names));
                 long generation = catchUp(destination, plan, stamp, timeout.plus(plan.quiet()));
                 names = destination.readToEnd(view -> plan.topics(view, generation));
+                // Topics that were started since the comparison are not stopped, and the result names them.
+                Set<String> later = new HashSet<>(destination.read(view -> plan.topics(view, Long.MAX_VALUE)));
+                names.forEach(later::remove);
+                requireUnblocked(check.without(later), stamp);
             }
             Set<String> compared = Set.copyOf(names);
             Stamp stopped = stamp.at(context().clock().millis());
@@ -89,8 +100,20 @@ final class PromoteCommand extends MirrorVerb {
                             stamp,
                             true,
                             report -> new ForgottenTopics(this, destination, plan.patterns())
-                                    .addTo(review(destination, plan, stopped, report)))
+                                    .addTo(review(destination, plan, stopped, report)),
+                            Opening.before(check))
                     .run(destination, view -> stop.decide(view, stopped, compared));
+        }
+    }
+
+    /** Runs after the comparison, which has renewed the reports. */
+    private void requireUnblocked(MoveCheck check, Stamp stamp) {
+        try {
+            check.require(change.timeout(), CliError.LAGGING);
+        } catch (CliException e) {
+            throw e.error() == CliError.LAGGING
+                    ? new Change(this, change, VERB, mirror, stamp).rejected(check.destination(), e, e.detail())
+                    : e;
         }
     }
 

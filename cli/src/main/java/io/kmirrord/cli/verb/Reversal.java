@@ -52,7 +52,7 @@ record Reversal(MirrorVerb verb, String name, ChangeOptions change, Destination 
             verb.note(name + " " + verb.mirror + ": created mirror " + create.mirror());
         });
         Change carried =
-                new Change(verb, change, name, reverse.name(), verb.context().stamp(), true, review);
+                new Change(verb, change, name, reverse.name(), verb.context().stamp(), review);
         if (reverse.includes().isEmpty()) {
             Plan started = new Plan(List.of(), List.of(), standing, List.of());
             return change.waits()

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
@@ -59,15 +60,33 @@ final class Snapshot {
         facts.forEach(each -> names.addAll(each.topics().keySet()));
         names.removeIf(wanted(patterns).negate());
         var topics = destination.topics(names);
-        // With every replica in sync, no setting can put a partition below its minimum.
-        Map<String, Integer> minInSync = destination.minInSync(topics.entrySet().stream()
-                .filter(topic -> topic.getValue().isUnderReplicated())
-                .map(Map.Entry::getKey)
-                .toList());
+        Map<String, Integer> minInSync = minInSync(destination, topics);
         Set<Integer> brokers = names.isEmpty() ? Set.of() : destination.brokers();
         var progress = destination.progress(mirror.orElse(null), wanted(patterns), rates);
         return facts.stream()
                 .map(each -> new Observation(each, progress, heartbeats, topics, minInSync, brokers))
                 .toList();
+    }
+
+    /** Observes one mirror for an emergency: without rates, and with the progress reports that are found within seconds. */
+    static Observation atHand(
+            Destination destination, MirrorSnapshot facts, Predicate<String> wanted, Heartbeats heartbeats) {
+        Map<String, DestinationTopic> topics = destination.topics(
+                facts.topics().keySet().stream().filter(wanted).toList());
+        return new Observation(
+                facts,
+                destination.progressAtHand(facts.mirror(), wanted),
+                heartbeats,
+                topics,
+                minInSync(destination, topics),
+                destination.brokers());
+    }
+
+    /** With every replica in sync, no setting can put a partition below its minimum. */
+    private static Map<String, Integer> minInSync(Destination destination, Map<String, DestinationTopic> topics) {
+        return destination.minInSync(topics.entrySet().stream()
+                .filter(topic -> topic.getValue().isUnderReplicated())
+                .map(Map.Entry::getKey)
+                .toList());
     }
 }

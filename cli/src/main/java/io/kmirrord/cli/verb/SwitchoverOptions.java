@@ -5,6 +5,7 @@ import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that {@code switchover} and {@code plan switchover} share. Filled by the parser. */
@@ -42,6 +43,9 @@ final class SwitchoverOptions {
                     "Proceed although a group keeps its own offsets on the destination, because it has members or is ahead there.")
     boolean confirmConsumers;
 
+    @Mixin
+    AcceptOption accept = new AcceptOption();
+
     /** Returns the options as words of a command line. */
     List<String> words(TopicPatterns topics) {
         List<String> words = new ArrayList<>();
@@ -54,6 +58,9 @@ final class SwitchoverOptions {
         principals.forEach(name -> words.addAll(List.of("--move-principal", name)));
         if (confirmConsumers) {
             words.add("--confirm-consumers");
+        }
+        if (!accept.names().isEmpty()) {
+            words.addAll(List.of("--accept", String.join(",", accept.names())));
         }
         return words;
     }

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.OlderRecords;
 import io.kmirrord.cli.failback.ReverseMirror;
@@ -17,9 +18,13 @@ import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.GoalStatus;
+import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.verb.HoldRequests.Quorum;
 import io.kmirrord.cli.verb.HoldRequests.Write;
+import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -30,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -52,6 +58,7 @@ final class SwitchoverRun {
 
     private final Set<String> notes = new LinkedHashSet<>();
     private final Map<String, String> details = new TreeMap<>();
+    private List<MoveFinding> findings = List.of();
 
     SwitchoverRun(
             MirrorVerb verb,
@@ -132,7 +139,8 @@ final class SwitchoverRun {
                         List.of(),
                         List.copyOf(notes),
                         plan.roles())
-                .with(older.notes(), older.details()));
+                .with(older.notes(), older.details())
+                .withFindings(findings));
     }
 
     /** Returns the steps for a source without a state topic, whose listeners cannot be checked yet. */
@@ -181,11 +189,16 @@ final class SwitchoverRun {
         long attempt = holds.nextAttempt(verb.context().clock().millis());
         close(plan, new Hold(attempt, Hold.Step.DRAINING, expiresMs, verb.mirror, destination));
         Stamp stamp = verb.context().stamp();
-        ChangeReport opened = open(plan, stamp);
-        if (opened.exitCode() != ExitCode.OK) {
-            return verb.print(opened.with(List.of("what to do: " + AGAIN), plan.roles()));
+        Hold committed = new Hold(attempt + 1, Hold.Step.COMMITTED, expiresMs, verb.mirror, destination);
+        if (plan.direction().topics().isEmpty()) {
+            move(plan, committed, clients);
+        } else {
+            ChangeReport opened = open(plan, stamp, committed, clients);
+            if (!opened.allDone()) {
+                return verb.print(opened.with(List.of("what to do: " + AGAIN), plan.roles()));
+            }
+            findings = opened.findings();
         }
-        move(plan, new Hold(attempt + 1, Hold.Step.COMMITTED, expiresMs, verb.mirror, destination), clients);
         compare(plan, stamp);
         return reverse(plan, clients);
     }
@@ -230,9 +243,18 @@ final class SwitchoverRun {
         SwitchoverChecks.Result result = checks.run(
                 patterns.texts(), false, PromotionCheck.BEFORE_STOP, change.timeout(), "nothing was changed");
         if (result.problem().isPresent()) {
-            throw CliError.NO_SWITCHOVER.with(verb.mirror, result.problem().get());
+            CliException blocked =
+                    CliError.NO_SWITCHOVER.with(verb.mirror, result.problem().get());
+            throw blocked.withRemedy(blocked.remedy() + ". To leave a topic behind, select the others with --topics");
         }
         notes.addAll(result.notes());
+        findings =
+                pair.here().change(destination -> check(destination).require(change.timeout(), CliError.NO_SWITCHOVER));
+    }
+
+    private MoveCheck check(Destination destination) {
+        return new MoveCheck(
+                verb, destination, verb.mirror, Move.SWITCHOVER, Snapshot.wanted(patterns), options.accept.names());
     }
 
     /** Returns once the source is closed, the destination has everything, and the switchover can no longer be aborted. */
@@ -293,23 +315,37 @@ final class SwitchoverRun {
                 .with(verb.mirror, why);
     }
 
-    private ChangeReport open(SwitchoverPlan plan, Stamp stamp) {
-        if (plan.direction().topics().isEmpty()) {
-            return new ChangeReport(
-                    VERB, verb.mirror, ChangeReport.Phase.ENDED, List.of(), List.of(), List.of(), Map.of());
-        }
+    /** Stops the topics, moves the clients, and only then confirms the result, because producers are waiting. */
+    private ChangeReport open(SwitchoverPlan plan, Stamp stamp, Hold committed, List<String> clients) {
         step("opening " + pair.here().name());
         DesiredStatePlan stop = new DesiredStatePlan(
                 DesiredStateVerb.SWITCHOVER,
                 verb.mirror,
                 Patterns.parse(plan.direction().topics()));
-        Change carried = new Change(verb, change, VERB, verb.mirror, stamp);
-        return incomplete(() -> pair.here().change(destination -> {
-            // A topic that is mirrored again since the plan was made has no hold.
-            Plan written = destination.readToEnd(view -> stop.decide(view, stamp, Set.copyOf(plan.mirrored())));
+        Change carried = onDestination(destination -> new Change(
+                verb,
+                change,
+                VERB,
+                verb.mirror,
+                stamp,
+                true,
+                UnaryOperator.identity(),
+                Opening.before(check(destination))));
+        // A topic that is mirrored again since the plan was made has no hold.
+        Plan written = onDestination(
+                destination -> destination.readToEnd(view -> stop.decide(view, stamp, Set.copyOf(plan.mirrored()))));
+        List<PartitionResult> results = onDestination(destination -> {
             carried.write(destination, written);
-            return carried.complete(destination, written, carried.waiter(destination, AGAIN), Map.of(), List.of());
-        }));
+            return carried.waiter(destination, AGAIN).results(verb.mirror, written.goals());
+        });
+        if (results.stream().allMatch(result -> result.arrived() == GoalStatus.YES)) {
+            move(plan, committed, clients);
+        }
+        return onDestination(destination -> carried.complete(destination, written, Map.of(), results));
+    }
+
+    private <T> T onDestination(Function<Destination, T> step) {
+        return incomplete(() -> pair.here().change(step));
     }
 
     /** Also runs without clients, which ends the move that an earlier run requested. */
@@ -327,8 +363,9 @@ final class SwitchoverRun {
         if (result.problem().isPresent()) {
             details.put(ChangeReport.LEFT_BEHIND, result.problem().get());
             notes.add("what to do: resolve what is listed, then " + AGAIN);
-        } else if (plan.direction().started().isEmpty()) {
-            // A topic that is already mirrored back can no longer be compared.
+        } else if (plan.direction().started().isEmpty() && findings.stream().noneMatch(MoveFinding::lacksRecords)) {
+            // A topic that is already mirrored back can no longer be compared, and equal end offsets do not show
+            // removed records.
             details.put("records lost", "0");
         }
     }
@@ -353,13 +390,14 @@ final class SwitchoverRun {
                         : "these clients of " + pair.peer().name() + " bootstrap again: " + Texts.some(clients));
         notes.add("to switch back, run: mirrorctl --cluster " + pair.peer().name() + " switchover " + reverse.name());
         UnaryOperator<ChangeReport> review = started -> new ChangeReport(
-                VERB,
-                verb.mirror,
-                started.phase(),
-                planned.steps(clients),
-                started.partitions(),
-                List.copyOf(notes),
-                details);
+                        VERB,
+                        verb.mirror,
+                        started.phase(),
+                        planned.steps(clients),
+                        started.partitions(),
+                        List.copyOf(notes),
+                        details)
+                .withFindings(findings);
         return incomplete(() -> pair.peer()
                 .change(source -> new Reversal(verb, VERB, change, source, reverse)
                         .start(planned.direction().started(), 0, false, review)));

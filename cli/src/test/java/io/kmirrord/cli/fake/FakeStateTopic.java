@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 
@@ -44,6 +45,13 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
 
     public void react(Function<StateRecord, List<StateRecord>> value) {
         reaction = value;
+    }
+
+    /** Adds to the present reaction. */
+    public void also(Function<StateRecord, List<StateRecord>> more) {
+        Function<StateRecord, List<StateRecord>> first = reaction;
+        reaction = record -> Stream.concat(first.apply(record).stream(), more.apply(record).stream())
+                .toList();
     }
 
     /** From now on no write of such a record is acknowledged. */

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.Leaders;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
@@ -31,6 +32,7 @@ final class DesiredStateCommandTest {
     @Test
     void stopDesiredStatesEveryTopicStoppedAndWaitsForAllPartitions() {
         obey(cluster, StateName.STOPPED);
+        Leaders.confirm(cluster);
         var run = cluster.run("stop", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())

@@ -8,6 +8,7 @@ import static io.kmirrord.cli.verb.VerbFixture.west;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.Leaders;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
@@ -30,6 +31,7 @@ final class FailoverCommandTest {
     @Test
     void itIsAStopAtOnceByItsOwnName() {
         obey(cluster, StateName.STOPPED);
+        Leaders.confirm(cluster);
         var run = cluster.run("failover", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())

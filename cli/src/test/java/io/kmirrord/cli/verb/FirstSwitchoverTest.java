@@ -9,6 +9,7 @@ import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -52,7 +53,8 @@ final class FirstSwitchoverTest {
                                 false,
                                 1,
                                 0)),
-                Samples.desired("west", "orders", Desired.MIRRORING));
+                Samples.desired("west", "orders", Desired.MIRRORING),
+                Samples.state("west", "orders", 0, StateName.MIRRORING, 4));
         List.of(east, west).forEach(cluster -> cluster.topics.put("orders", Samples.facts("orders", 1)));
         Surveys.coordinate(east);
         respond(east, true, "level");

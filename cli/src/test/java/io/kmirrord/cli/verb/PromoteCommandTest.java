@@ -79,8 +79,9 @@ final class PromoteCommandTest {
         assertThat(run.err()).contains("3 partitions have caught up");
         assertThat(values(cluster, PromotionCheck.class))
                 .containsExactly(
-                        new PromotionCheck(List.of(), 10_000, PromotionCheck.BEFORE_STOP, FakeCluster.NOW_MS + 70_000),
-                        new PromotionCheck(List.of(), 10_000, FakeCluster.NOW_MS, FakeCluster.NOW_MS + 60_000));
+                        new PromotionCheck(
+                                List.of(), 10_000, PromotionCheck.BEFORE_STOP, FakeCluster.NOW_MS + 70_000, true),
+                        new PromotionCheck(List.of(), 10_000, FakeCluster.NOW_MS, FakeCluster.NOW_MS + 60_000, true));
         assertThat(cluster.state.view().records()).noneMatch(record -> record.key() instanceof RecordKey.Request);
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .hasSize(2)
@@ -99,7 +100,7 @@ final class PromoteCommandTest {
         assertThat(values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
         assertThat(values(cluster, PromotionCheck.class))
                 .containsExactly(new PromotionCheck(
-                        List.of("orders"), 2_000, PromotionCheck.BEFORE_STOP, FakeCluster.NOW_MS + 7_000));
+                        List.of("orders"), 2_000, PromotionCheck.BEFORE_STOP, FakeCluster.NOW_MS + 7_000, true));
         assertThat(values(cluster, Outcome.class)).singleElement().matches(outcome -> !outcome.done());
     }
 
@@ -167,6 +168,12 @@ final class PromoteCommandTest {
     void theTimeOfAPromotionBeginsWithTheAnswerOfTheOperator() {
         answer(LEVEL, LEVEL);
         cluster.typeFor(Duration.ofMinutes(5));
+        // The daemons keep sending heartbeats meanwhile.
+        cluster.state.also(record -> record.value() instanceof PromotionCheck
+                ? cluster.state.view().heartbeats().entrySet().stream()
+                        .map(one -> new StateRecord(new RecordKey.Heartbeat(one.getKey()), one.getValue()))
+                        .toList()
+                : List.of());
         assertThat(cluster.run("promote", "west").exitCode()).isEqualTo(ExitCode.OK);
         long agreedMs = FakeCluster.NOW_MS + 300_000;
         assertThat(values(cluster, PromotionCheck.class).get(0).expiresMs()).isEqualTo(agreedMs + 70_000);

@@ -237,7 +237,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     public void serve(RecordKey.Request key, DaemonRequest.PromotionCheck request) {
         List<Rounds> offsets = List.of(groups.rounds(), shares.rounds());
         Surveyor surveyor = new Surveyor(calls, this::discoverNow);
-        Promotion promotion = new Promotion(surveyor, offsets, request);
+        Promotion promotion = new Promotion(surveyor, offsets, settings(), request);
         questions.soon(request("promotion", new RepeatedCheck(calls, key, request.expiresMs(), promotion)::run));
     }
 
@@ -246,10 +246,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         switchovers.expect();
         topics.soon(holds);
         Switchover switchover = new Switchover(
-                new Surveyor(calls, this::discoverNow),
-                List.of(groups.rounds(), shares.rounds()),
-                Stream.of(ConfigSync.SUBJECT, AclSync.SUBJECT).map(rounds::get).toList(),
-                request);
+                new Surveyor(calls, this::discoverNow), List.of(groups.rounds(), shares.rounds()), settings(), request);
         questions.soon(request("switchover", new RepeatedCheck(calls, key, request.expiresMs(), switchover)::run));
     }
 
@@ -279,6 +276,10 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     @Override
     public void serve(RecordKey.Request key, DaemonRequest.ScopedFailover request) {
         consistent.serve(key, request);
+    }
+
+    private List<Rounds> settings() {
+        return Stream.of(ConfigSync.SUBJECT, AclSync.SUBJECT).map(rounds::get).toList();
     }
 
     /** Runs a discovery that begins after this call. */

@@ -40,6 +40,7 @@ public final class DaemonsPrincipal {
     }
 
     static Skipped named(Skipped skipped, StateWriter writer) {
-        return new Skipped(skipped.kind(), skipped.name(), skipped.reason(), named(skipped.text(), writer));
+        return new Skipped(
+                skipped.kind(), skipped.name(), skipped.reason(), named(skipped.text(), writer), skipped.offsets());
     }
 }

@@ -64,7 +64,8 @@ public final class SyncReports {
                         one.kind(),
                         RecordSize.shortened(one.name(), NAME_CHARS),
                         one.reason(),
-                        RecordSize.shortened(one.text(), TEXT_CHARS)))
+                        RecordSize.shortened(one.text(), TEXT_CHARS),
+                        one.offsets()))
                 .toList();
     }
 

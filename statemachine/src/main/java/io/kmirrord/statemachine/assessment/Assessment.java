@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The verdict on a mirror, from which every command, metric and alert takes its answer. Immutable.
@@ -42,7 +43,7 @@ public record Assessment(
                 health,
                 findings,
                 total(evidence, lags, nowMs),
-                total(evidence, byTopic(evidence, Loss::of, nowMs), nowMs),
+                total(evidence, Loss.withMissingTopics(byTopic(evidence, Loss::of, nowMs), evidence), nowMs),
                 lags);
     }
 
@@ -109,14 +110,17 @@ public record Assessment(
         }
     }
 
-    /** Discovery does not report a topic whose pattern is not started, or the new partitions of a paused topic. */
+    /** Discovery does not report a topic whose pattern is not started, and does not run without the source. */
     private static void addUnreported(List<Finding> findings, Evidence evidence) {
         List<String> reported = findings.stream()
                 .filter(finding -> finding.code() == FindingCode.TOPIC_MISSING)
                 .flatMap(finding -> finding.scope().stream())
                 .toList();
-        List<String> topics = evidence.unmirrored().stream()
-                .map(Evidence.Unmirrored::topic)
+        List<String> topics = Stream.concat(
+                        evidence.unmirrored().stream().map(Evidence.Unmirrored::topic),
+                        evidence.partitions().stream()
+                                .filter(one -> one.isActive() && one.local().deleted())
+                                .map(PartitionEvidence::topic))
                 .distinct()
                 .filter(topic -> !reported.contains(topic))
                 .toList();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ public record Evidence(
             List<Skipped> kept = new ArrayList<>();
             Map<String, Integer> counts = new HashMap<>(report.counts());
             for (Skipped one : report.skipped()) {
-                if (one.kind().equals("topic") && !wanted.test(one.name())) {
+                if (topicOf(one).filter(wanted.negate()).isPresent()) {
                     counts.computeIfPresent(one.reason(), (reason, count) -> count - 1);
                 } else {
                     kept.add(one);
@@ -87,6 +88,14 @@ public record Evidence(
                 coordinated,
                 nodes,
                 rest);
+    }
+
+    private static Optional<String> topicOf(Skipped item) {
+        return switch (item.kind()) {
+            case "topic" -> Optional.of(item.name());
+            case "partition" -> Optional.of(item.name().replaceFirst("-[0-9]+$", ""));
+            default -> Optional.empty();
+        };
     }
 
     /** Returns the matching partitions that the mirror is known not to replicate. */

@@ -5,9 +5,15 @@ import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Defines lag and loss. Both count offsets, so they include transaction markers and compacted records. The lag is
@@ -51,6 +57,9 @@ public final class Loss {
 
     /** Returns the offsets of a partition that remain to be replicated. */
     public static Quantity lag(PartitionEvidence partition) {
+        if (partition.local().deleted()) {
+            return ofUnmirrored(partition.source());
+        }
         Recorded recorded = partition.recorded();
         Position stop = recorded == null ? null : recorded.position();
         // Above the LMO lie the mark and client writes, which are not the source's.
@@ -85,6 +94,31 @@ public final class Loss {
         return source.logStart() < 0
                 ? new Quantity.Unknown("the offsets of a topic that is not mirrored are unknown")
                 : lag(source, source.logStart());
+    }
+
+    /** Returns the loss by topic, raised to what discovery last counted in the topics that the destination lacks. */
+    public static Map<String, Quantity> withMissingTopics(Map<String, Quantity> byTopic, Evidence evidence) {
+        RecordValue.SyncReport discovered = evidence.reports().get(Coordinated.DISCOVERY);
+        if (discovered == null || evidence.coverage() instanceof Evidence.Listed) {
+            return byTopic;
+        }
+        // The report can be older than the start of a topic.
+        Set<String> replicated = evidence.partitions().stream()
+                .filter(one ->
+                        one.state() == StateName.MIRRORING && !one.local().deleted())
+                .map(PartitionEvidence::topic)
+                .collect(Collectors.toSet());
+        Map<String, Quantity> all = new TreeMap<>(byTopic);
+        for (Skipped topic : discovered.skipped()) {
+            Long offsets = topic.offsets();
+            if (offsets != null && offsets >= 0 && !replicated.contains(topic.name())) {
+                all.merge(
+                        topic.name(),
+                        new Quantity.AtLeast(offsets, discovered.atMs(), "topic " + topic.name() + " is missing"),
+                        (reported, counted) -> counted.lowerBound() > reported.lowerBound() ? counted : reported);
+            }
+        }
+        return all;
     }
 
     private static Gaps gaps(PartitionEvidence partition) {

@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +62,25 @@ public final class MirrorReports {
         List<Skipped> all =
                 Stream.concat(before.skipped().stream(), items.stream()).toList();
         reports.put(subject, new RecordValue.SyncReport(all, counts, before.atMs()));
+    }
+
+    /** Returns the items of two readings of a mirror's reports, each once. */
+    public static Map<String, RecordValue.SyncReport> union(
+            Map<String, RecordValue.SyncReport> earlier, Map<String, RecordValue.SyncReport> later) {
+        Map<String, RecordValue.SyncReport> reports = new TreeMap<>(later);
+        reports.putAll(earlier);
+        later.forEach((subject, report) -> {
+            Set<List<String>> known = reports.getOrDefault(subject, report).skipped().stream()
+                    .map(one -> List.of(one.name(), one.reason()))
+                    .collect(Collectors.toSet());
+            add(
+                    reports,
+                    subject,
+                    report.skipped().stream()
+                            .filter(one -> !known.contains(List.of(one.name(), one.reason())))
+                            .toList());
+        });
+        return reports;
     }
 
     /** Returns the findings about unfinished operations. */

@@ -50,8 +50,14 @@ public record PartitionEvidence(
      * @param replicas replication factor, -1 if unknown
      * @param minInSync {@code min.insync.replicas}, -1 if unknown
      * @param differences from the source, found by the last verification
+     * @param deleted whether its topic was deleted or replaced before it stopped, so that it has none of the source's records
      */
-    public record Local(long end, String obstacle, int inSync, int replicas, int minInSync, int differences) {
+    public record Local(
+            long end, String obstacle, int inSync, int replicas, int minInSync, int differences, boolean deleted) {
+        /** Creates the evidence about a partition that is not known to be deleted. */
+        public Local(long end, String obstacle, int inSync, int replicas, int minInSync, int differences) {
+            this(end, obstacle, inSync, replicas, minInSync, differences, false);
+        }
 
         /** Returns the evidence of a collector that knows neither the leader nor the ISR. */
         public static Local withoutReplicas(long end, int differences) {
@@ -69,7 +75,7 @@ public record PartitionEvidence(
         }
 
         Local endingAt(long offset) {
-            return new Local(offset, obstacle, inSync, replicas, minInSync, differences);
+            return new Local(offset, obstacle, inSync, replicas, minInSync, differences, deleted);
         }
     }
 

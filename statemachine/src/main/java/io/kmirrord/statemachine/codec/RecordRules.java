@@ -116,6 +116,7 @@ record RecordRules(long writtenMs) {
             "Recorded.position",
             "Salvage.sourceClusterId",
             "Shrink.value",
+            "Skipped.offsets",
             "Verification.last",
             "Verification.running");
 

@@ -231,6 +231,7 @@ public final class StateCodec {
                     type.getSimpleName() + " of version " + version + "; accepted: 1 to " + VERSION);
         }
         supplyAdded(object);
+        object.path("skipped").forEach(StateCodec::supplyToSkipped);
         return MAPPER.treeToValue(mayHoldOthers(bytes) ? printable(object, false) : object, type);
     }
 
@@ -324,6 +325,9 @@ public final class StateCodec {
         if (value.has("nodeId") && value.has("includes")) {
             value.putIfAbsent("start", BooleanNode.FALSE);
         }
+        if (value.has("quietMs")) {
+            value.putIfAbsent("assessed", BooleanNode.FALSE);
+        }
         if (value.has("claimedBy")) {
             value.putIfAbsent("omittedTopics", IntNode.valueOf(0));
         }
@@ -357,6 +361,12 @@ public final class StateCodec {
         }
         if (value.path("origins").path("reversal") instanceof ObjectNode reversal) {
             reversal.putIfAbsent("declared", MAPPER.createObjectNode());
+        }
+    }
+
+    private static void supplyToSkipped(JsonNode item) {
+        if (item instanceof ObjectNode skipped) {
+            skipped.putIfAbsent("offsets", MAPPER.nullNode());
         }
     }
 

@@ -144,8 +144,9 @@ public sealed interface DaemonRequest extends RecordValue {
      * @param topics topic names and RE2 patterns; empty: all that the mirror has or matches
      * @param quietMs for how long the source's end offsets must be unchanged before the stop
      * @param stoppedMs {@link #BEFORE_STOP}, or the {@code atMs} of the desired states that the promotion wrote
+     * @param assessed whether mirrorctl applies the {@code MoveTable} afterwards, so that the operator can accept a finding
      */
-    record PromotionCheck(List<String> topics, long quietMs, long stoppedMs, long expiresMs)
+    record PromotionCheck(List<String> topics, long quietMs, long stoppedMs, long expiresMs, boolean assessed)
             implements CoordinatorRequest {
         public static final long BEFORE_STOP = -1;
 
@@ -227,6 +228,21 @@ public sealed interface DaemonRequest extends RecordValue {
 
         public RpoRequest {
             topicIds = List.copyOf(topicIds);
+        }
+    }
+
+    /**
+     * Check that the node's broker leads stopped partitions and would admit a client's write to them; nothing is written. The
+     * details of an outcome that is done are the {@link ClosedPartitions}.
+     *
+     * @param mirroredEnds by topic id and partition, the offset below which an open transaction is a mirrored one
+     */
+    record WriteCheck(int nodeId, Map<UUID, Map<Integer, Long>> mirroredEnds, long expiresMs) implements NodeRequest {
+        /** Listed among the requests of a heartbeat by a daemon that serves it. */
+        public static final String CAPABILITY = "WriteCheck";
+
+        public WriteCheck {
+            mirroredEnds = Map.copyOf(mirroredEnds);
         }
     }
 

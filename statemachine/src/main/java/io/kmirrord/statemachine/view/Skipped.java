@@ -2,6 +2,7 @@
 package io.kmirrord.statemachine.view;
 
 import io.kmirrord.statemachine.settings.Printable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of a {@link RecordValue.SyncReport}: something that is not synced. Immutable. Component names are those of the JSON.
@@ -10,8 +11,18 @@ import io.kmirrord.statemachine.settings.Printable;
  * @param name of it
  * @param reason one word
  * @param text for operators: what is wrong, what to do
+ * @param offsets that the source has of a topic which the destination lacks; null for other items, and if unknown
  */
-public record Skipped(String kind, String name, String reason, String text) {
+public record Skipped(
+        String kind,
+        String name,
+        String reason,
+        String text,
+        @Nullable Long offsets) {
+    public Skipped(String kind, String name, String reason, String text) {
+        this(kind, name, reason, text, null);
+    }
+
     /** Names and reasons may be another cluster's: as they are read back, so that a report is the same then. */
     public Skipped {
         name = Printable.line(name);

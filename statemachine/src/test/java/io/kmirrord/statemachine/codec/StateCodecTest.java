@@ -245,7 +245,7 @@ final class StateCodecTest {
                         new DaemonRequest.ScopedFailover(List.of("orders.*"), List.of("orders-eu"), -1, false, 9_000)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-14"),
-                        new DaemonRequest.PromotionCheck(List.of("orders.*"), 10_000, -1, 9_000)),
+                        new DaemonRequest.PromotionCheck(List.of("orders.*"), 10_000, -1, 9_000, true)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-15"),
                         new DaemonRequest.SwitchoverCheck(List.of("orders.*"), true, false, -1, 9_000)),
@@ -286,6 +286,9 @@ final class StateCodecTest {
                         new RecordKey.Request("west", "rpo-1"),
                         new DaemonRequest.RpoRequest(2, List.of(new UUID(1, 2)), "v1;5;RELEASED;5000;west;east;", 9)),
                 new StateRecord(new RecordKey.Request("west", "rpo-2"), new DaemonRequest.RpoProbe(2, 9)),
+                new StateRecord(
+                        new RecordKey.Request("west", "check-1"),
+                        new DaemonRequest.WriteCheck(2, Map.of(new UUID(1, 2), Map.of(3, 1_200L)), 9)),
                 new StateRecord(new RecordKey.Request("west", "rpo-3"), new DaemonRequest.RpoCheck(2, 5, true, 9)));
     }
 

@@ -45,6 +45,7 @@ final class ServedRequests {
         List<String> types = new ArrayList<>(supported ? ALL : WITHOUT_CONSISTENT);
         types.add(ProgressNeed.SNAPSHOTS);
         types.add(RpoLimit.CAPABILITY);
+        types.add(DaemonRequest.WriteCheck.CAPABILITY);
         if (!oldBridge) {
             types.add(TieredSupport.CAPABILITY);
         }

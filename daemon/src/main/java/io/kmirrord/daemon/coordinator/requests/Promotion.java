@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.Skipped;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Serves a {@link PromotionCheck} (hazards.md#early-promotion). Every check reads both clusters, because recorded
- * progress can be old. It changes only what discovery and the group sync change: mirrorctl stops the topics. Confined to
+ * progress can be old. It changes only what discovery and the syncs change: mirrorctl stops the topics. Confined to
  * one thread; blocks for one check at a time.
  */
 public final class Promotion extends RepeatedCheck.Check {
@@ -32,12 +33,17 @@ public final class Promotion extends RepeatedCheck.Check {
     private final Surveyor surveyor;
     private final MirrorCalls calls;
     private final List<Rounds> syncs;
+    private final List<Rounds> settings;
     private final PromotionCheck request;
     private final QuietPeriod quiet;
     private String lastWrites = "";
 
-    /** @param syncs the syncs of group offsets */
-    public Promotion(Surveyor surveyor, List<Rounds> syncs, PromotionCheck request) {
+    /**
+     * @param syncs the syncs of group offsets
+     * @param settings the syncs of configs and ACLs
+     */
+    public Promotion(Surveyor surveyor, List<Rounds> syncs, List<Rounds> settings, PromotionCheck request) {
+        this.settings = settings;
         this.surveyor = surveyor;
         this.calls = surveyor.calls();
         this.syncs = syncs;
@@ -49,7 +55,7 @@ public final class Promotion extends RepeatedCheck.Check {
     public static PromotionCheck check(DaemonRequest.PromoteRequest request, long nowMs) {
         long quietMs = Math.min(
                 TimeUnit.SECONDS.toMillis(PromotionCheck.DEFAULT_QUIET_SECONDS), (request.expiresMs() - nowMs) / 3);
-        return new PromotionCheck(request.topics(), quietMs, PromotionCheck.BEFORE_STOP, request.expiresMs());
+        return new PromotionCheck(request.topics(), quietMs, PromotionCheck.BEFORE_STOP, request.expiresMs(), false);
     }
 
     @Override
@@ -72,6 +78,8 @@ public final class Promotion extends RepeatedCheck.Check {
         }
         List<String> notes = new ArrayList<>();
         if (found.isEmpty() && !request.afterStop()) {
+            // A round that fails is a finding, which the operator can accept.
+            settings.forEach(Rounds::next);
             compareHistory(ends.keySet(), found, notes);
         }
         GroupsLeft groups =
@@ -86,15 +94,14 @@ public final class Promotion extends RepeatedCheck.Check {
 
     /** Older records that only the source has are left behind too, which needs an operator's choice. */
     private void compareHistory(Set<TopicPartition> partitions, List<Obstacle> found, List<String> notes) {
-        LostBeginnings check = new LostBeginnings(calls);
-        Map<TopicPartition, Long> mirroring = calls.state().readOwn(check::read);
-        mirroring.keySet().retainAll(partitions);
-        for (Skipped one : check.find(mirroring)) {
-            String text = one.kind() + " " + one.name() + " " + one.text();
-            if (SkipReasons.isProblem(one.reason())) {
-                found.add(Obstacle.lasting(text));
-            } else {
-                notes.add(text);
+        Set<String> names = new HashSet<>();
+        partitions.forEach(partition -> names.addAll(List.of("partition " + partition, "topic " + partition.topic())));
+        for (Skipped one : new LostBeginnings(calls).rounds().now()) {
+            String name = one.kind() + " " + one.name();
+            if (names.contains(name) && !SkipReasons.isProblem(one.reason())) {
+                notes.add(name + " " + one.text());
+            } else if (names.contains(name) && !request.assessed()) {
+                found.add(Obstacle.lasting(name + " " + one.text()));
             }
         }
     }

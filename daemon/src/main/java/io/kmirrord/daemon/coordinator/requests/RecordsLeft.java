@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Loss;
+import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.settings.Plural;
@@ -145,7 +146,9 @@ record RecordsLeft(
         if (desired != null && desired.state() == Desired.PAUSED) {
             return List.of(new Obstacle(Obstacle.Kind.NOT_MIRRORED, name + " has the desired state PAUSED"));
         }
-        if (topic.skipped() != null || desired == null) {
+        // A widened topic has all records of the source. It is a finding, which the operator can accept.
+        if (desired == null
+                || (topic.skipped() != null && !topic.skipped().reason().equals(MoveTable.MORE_PARTITIONS))) {
             return List.of(skipped(topic, Objects.requireNonNull(topic.skipped()), desired == null));
         }
         boolean stopped = desired.state() == Desired.STOPPED;

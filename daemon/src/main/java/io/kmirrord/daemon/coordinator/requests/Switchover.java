@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.survey.SourceSurvey;
@@ -61,6 +62,8 @@ public final class Switchover extends RepeatedCheck.Check {
         List<String> notes = new ArrayList<>();
         if (found.isEmpty() && !request.fenced()) {
             syncSettings(notes);
+            // Renews the report that mirrorctl assesses.
+            new LostBeginnings(calls).rounds().now();
         }
         if (found.isEmpty()) {
             GroupsLeft groups = new GroupsLeft(ends, rule());

@@ -38,6 +38,7 @@ public final class DiscoveryJob {
     private final Claims claims;
     private final DiscoveryNotes notes;
     private final ReportWriter reports;
+    private final MissingRecords missing;
     private final Duration interval;
     private final Backoff backoff;
     private final LastSuccess success = new LastSuccess();
@@ -66,6 +67,7 @@ public final class DiscoveryJob {
     public DiscoveryJob(MirrorCalls calls, Claims claims) {
         this.calls = calls;
         this.claims = claims;
+        this.missing = new MissingRecords(calls);
         this.notes = new DiscoveryNotes(calls.mirror());
         this.reports = new ReportWriter(calls.state(), SyncReports.TOPICS);
         this.interval = calls.parts().timing().discovery();
@@ -122,7 +124,7 @@ public final class DiscoveryJob {
             // Topics that were missing are still missing, and a failover after the loss of the source must name them.
             reports.failed(facts.reports(), whole.get());
         } else {
-            reports.skipped(facts.reports(), skipped);
+            reports.skipped(facts.reports(), missing.counted(skipped));
         }
         if (whole.isEmpty()) {
             success.started(startedNanos);
@@ -151,7 +153,9 @@ public final class DiscoveryJob {
         source = withoutConflicts(facts, source, scope);
         Set<String> names = new TreeSet<>(facts.own().keySet());
         scope.topics(source).forEach(topic -> names.add(topic.name()));
-        DiscoveryPlan plan = DiscoveryPlan.of(facts, settings, scope, source, describe(names));
+        DestinationAccess.Described destination = describe(names);
+        missing.compare(facts, source, destination);
+        DiscoveryPlan plan = DiscoveryPlan.of(facts, settings, scope, source, destination);
         plan.refused().forEach(notes::topic);
         return new DiscoveryWrites(calls, claims, notes, facts, settings, plan).run();
     }

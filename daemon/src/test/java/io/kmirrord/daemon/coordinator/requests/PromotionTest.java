@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;
@@ -76,14 +77,15 @@ final class PromotionTest {
     }
 
     private RecordValue.Outcome promote(String... topics) {
-        return outcome(new PromotionCheck(List.of(topics), 0, PromotionCheck.BEFORE_STOP, site.clock.get() + 600_000));
+        return outcome(
+                new PromotionCheck(List.of(topics), 0, PromotionCheck.BEFORE_STOP, site.clock.get() + 600_000, false));
     }
 
     /** The wall clock runs at twice the speed. The monotonic clock stands, so only a quiet period of 0 elapses. */
     private String leftAtTheTimeout(long quietMs) {
         site.queue.repeat(() -> site.clock.addAndGet(200), Duration.ofMillis(100));
-        RecordValue.Outcome outcome =
-                outcome(new PromotionCheck(List.of(), quietMs, PromotionCheck.BEFORE_STOP, site.clock.get() + 8_000));
+        RecordValue.Outcome outcome = outcome(
+                new PromotionCheck(List.of(), quietMs, PromotionCheck.BEFORE_STOP, site.clock.get() + 8_000, false));
         assertThat(outcome.message()).startsWith("timed out");
         return left(outcome);
     }
@@ -109,6 +111,18 @@ final class PromotionTest {
     }
 
     @Test
+    void deletedHistoryIsInTheReportsBeforeMirrorctlAssessesThem() {
+        historyOnlyOnTheSource();
+        assertThat(outcome(new PromotionCheck(
+                                List.of(), 0, PromotionCheck.BEFORE_STOP, site.clock.get() + 600_000, true))
+                        .done())
+                .isTrue();
+        Map<String, Integer> counts = site.topic.ask(
+                view -> StateView.counts(view.newestSyncReports("m").values()));
+        assertThat(counts).containsKey("HISTORY_DELETED");
+    }
+
+    @Test
     void historyThatTheOperatorGaveUpIsCounted() {
         historyOnlyOnTheSource();
         site.configs.set("a", "retention.bytes", "1000");
@@ -131,7 +145,7 @@ final class PromotionTest {
     }
 
     private RecordValue.Outcome afterStop(long stoppedMs) {
-        return outcome(new PromotionCheck(List.of(), 0, stoppedMs, site.clock.get() + 600_000));
+        return outcome(new PromotionCheck(List.of(), 0, stoppedMs, site.clock.get() + 600_000, false));
     }
 
     @Test

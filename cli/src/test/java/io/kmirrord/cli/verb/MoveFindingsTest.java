@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.Leaders;
+import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.fake.Surveys;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The moves know every finding of {@code describe}, although the coordinator's comparison finds nothing. */
+final class MoveFindingsTest {
+    private final FakeCluster cluster = VerbFixture.west();
+
+    @BeforeEach
+    void obey() {
+        VerbFixture.caughtUp(cluster);
+        Surveys.coordinate(cluster);
+        cluster.state.react(record -> {
+            if (record.key() instanceof RecordKey.Request key && record.value() instanceof PromotionCheck) {
+                return List.of(new StateRecord(
+                        new RecordKey.RequestOutcome("west", key.requestId()),
+                        new RecordValue.Outcome(
+                                true,
+                                "level",
+                                1,
+                                FakeCluster.NOW_MS,
+                                Map.of(PromotionCheck.GENERATION, Long.toString(Samples.GENERATION)))));
+            }
+            return record.key() instanceof RecordKey.MirrorTopic desired ? stopped(desired.topic()) : List.of();
+        });
+        Leaders.confirm(cluster);
+    }
+
+    private List<StateRecord> stopped(String name) {
+        DestinationTopic topic = cluster.topics.get(name);
+        int partitions = topic != null && topic.topicId().equals(Samples.id(name))
+                ? topic.leaders().size()
+                : 0;
+        return IntStream.range(0, partitions)
+                .mapToObj(partition -> Samples.state("west", name, partition, StateName.STOPPED, 20))
+                .toList();
+    }
+
+    private static StateRecord report(String subject, Skipped item) {
+        return new StateRecord(
+                new RecordKey.SyncReport("west", subject, 1),
+                new RecordValue.SyncReport(List.of(item), Map.of(item.reason(), 1), FakeCluster.NOW_MS));
+    }
+
+    private String run(int exitCode, String line) {
+        FakeCluster.Run run = cluster.run(line.split(" ", -1));
+        assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
+        return run.out() + run.err();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeletedTopicIsNamedAndCountedAlsoByARepeatedFailover(boolean replaced) {
+        cluster.topics.remove("users");
+        if (replaced) {
+            cluster.topics.put("users", Samples.facts("another", 1));
+        }
+        for (int time = 0; time < 2; time++) {
+            assertThat(run(ExitCode.PARTIAL, "failover west"))
+                    .contains("2 of 3 partitions done", "loss: at least 100 records")
+                    .containsPattern("users .*deleted on the destination");
+        }
+    }
+
+    @Test
+    void aStopTakesADeletedTopicOutOfTheMirror() {
+        cluster.topics.remove("users");
+        assertThat(run(ExitCode.OK, "stop west --topics users")).contains("warning: TOPIC_MISSING (users)");
+        assertThat(run(ExitCode.OK, "failover west"))
+                .contains("all 2 partitions are done", "no longer on the destination: users");
+    }
+
+    @Test
+    void aTopicThatOnlyDiscoveryKnowsIsCountedAlthoughTheStopEndsItsReport() {
+        StateRecord missing =
+                report(Coordinated.DISCOVERY, new Skipped("topic", "a_b", "NAME_CONFLICT", "collides", 50L));
+        cluster.state.seed(missing);
+        assertThat(run(ExitCode.OK, "failover west --topics users")).doesNotContain("a_b");
+        assertThat(run(ExitCode.OK, "failover west --dry-run")).contains("incomplete: TOPIC_MISSING (a_b)");
+        cluster.state.also(record -> List.of(new StateRecord(missing.key(), null)));
+        assertThat(run(ExitCode.PARTIAL, "failover west"))
+                .contains("incomplete: TOPIC_MISSING (a_b)", "loss: at least 50 records");
+    }
+
+    @ParameterizedTest
+    @EnumSource(FailureCode.class)
+    void everyFailureBlocksAPromotionAndNoneAFailover(FailureCode code) {
+        cluster.state.seed(Samples.failed("west", "orders", 1, code, 1, -1));
+        assertThat(run(ExitCode.LAGGING, "promote west --timeout 1ms"))
+                .contains(code + " (orders-1)", "--accept " + code);
+        assertThat(VerbFixture.values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        assertThat(cluster.run("failover", "west").out()).contains("all 3 partitions are done");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "topic, orders, RECORDS_REMOVED",
+        "partition, orders-1, BEGINNING_LOST",
+        "topic, orders, OF_A_LATER_RELEASE"
+    })
+    void aFindingBlocksOnlyItsTopicAndUntilItIsAccepted(String kind, String name, String reason) {
+        cluster.state.seed(report("logs", new Skipped(kind, name, reason, "is damaged")));
+        assertThat(run(ExitCode.OK, "promote west --dry-run")).contains("blocked by " + reason);
+        assertThat(run(ExitCode.LAGGING, "promote west --accept PAUSED")).contains(reason + " (" + name + ")");
+        run(ExitCode.OK, "promote west --topics users");
+        assertThat(run(ExitCode.OK, "promote west --accept " + reason)).contains("accepted: " + reason);
+        assertThat(run(ExitCode.OK, "history west --details")).contains("findings", reason);
+    }
+
+    @Test
+    void aFindingThatAppearsDuringTheStopMakesAPromotionIncomplete() {
+        cluster.state.also(record -> record.key() instanceof RecordKey.MirrorTopic
+                ? List.of(report("logs", new Skipped("topic", "users", "RECORDS_REMOVED", "is damaged")))
+                : List.of());
+        assertThat(run(ExitCode.PARTIAL, "promote west")).contains("incomplete: RECORDS_REMOVED (users)");
+    }
+
+    @Test
+    void aFailoverNamesDamageWithoutTheRemedyForAStandby() {
+        cluster.state.seed(report("logs", new Skipped("topic", "users", "RECORDS_REMOVED", "delete the topic")));
+        assertThat(run(ExitCode.OK, "failover west -o json"))
+                .contains("RECORDS_REMOVED", "REPORTED")
+                .doesNotContain("delete the topic", "follow the advice");
+    }
+}

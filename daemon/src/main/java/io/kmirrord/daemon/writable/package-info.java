@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Confirms the result of a stop on the local broker: whether it would admit a client's write.
+ *
+ * <p>Threads: requests block, and take turns on kmirrord-writable.
+ */
+@NullMarked
+package io.kmirrord.daemon.writable;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.assessment;
+
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.decision.Failure;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.survey.SourceSurvey;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Declares what each finding and failure code means for the moves. The switches have no default, so a new code does not compile
+ * without an entry. Pure.
+ */
+public final class MoveTable {
+    /** The reason with which discovery reports a widened mirror topic. */
+    public static final String MORE_PARTITIONS = "MORE_PARTITIONS_AT_DESTINATION";
+
+    /** The rules of NOT_SYNCED by reason. Reasons are stored as text and can be of a later release, so any other one blocks. */
+    public static final Map<MoveRule, Set<String>> NOT_SYNCED = Map.of(
+            MoveRule.DAMAGED, Set.of("BEGINNING_LOST", SkipReasons.HISTORY_DELETED, "RECORDS_REMOVED"),
+            MoveRule.HARMFUL_CONFIG, Set.of("BREAKS_CLIENTS", "RETAINS_LESS"),
+            MoveRule.MISSING, Set.of(SourceSurvey.SOURCE_TOPIC_RECREATED),
+            MoveRule.WEAKER, Set.of("FEWER_REPLICAS", "PROFILE_UNUSABLE"),
+            // Promote and switchover compare the group offsets of their own partitions, and reject those that are left
+            // behind.
+            MoveRule.SURROUNDINGS,
+                    Set.of(
+                            "ACLS_VANISHED",
+                            "DELETED_ON_SOURCE",
+                            "DELETION_UNCONFIRMED",
+                            "DESTINATION_UNAUTHORIZED",
+                            "GROUP_CONFIGS_VANISHED",
+                            "INHERITED_LESS",
+                            "INTERNAL_TOPIC",
+                            "INVALID_VALUE",
+                            "LOG_UNREADABLE",
+                            "NO_TOPIC",
+                            "OFFSETS_VANISHED",
+                            "OTHER_KIND",
+                            "REFUSED",
+                            "REMOTE_STORAGE",
+                            "SOURCE_LOG_UNREADABLE",
+                            "SOURCE_UNAUTHORIZED",
+                            "STREAMS_TOPICS_MISSING",
+                            "STREAMS_TOPICS_PREFIXED",
+                            "UNREADABLE",
+                            "USERS_MISSING",
+                            "USERS_UNREADABLE"));
+
+    /** A finding and its rule. The reason of PARTITION_FAILED is the failure code. Immutable. */
+    public record Entry(Finding finding, MoveRule rule) {
+        /** Returns the name that {@code --accept} takes. */
+        public String name() {
+            // Discovery and the partitions notice a widened topic at different times, and one name must accept both.
+            if (rule == MoveRule.WIDER) {
+                return FailureCode.SOURCE_PARTITION_MISSING.name();
+            }
+            boolean byReason =
+                    Set.of(FindingCode.PARTITION_FAILED, FindingCode.NOT_SYNCED).contains(finding.code());
+            return byReason ? finding.reason() : finding.code().name();
+        }
+    }
+
+    private MoveTable() {}
+
+    /** Returns the rule of a finding whose reason or failure code has no rule of its own. */
+    public static MoveRule of(FindingCode code) {
+        return switch (code) {
+            case TOPIC_MISSING -> MoveRule.MISSING;
+            case REPLICA_DIFFERS -> MoveRule.DAMAGED;
+            case PARTITION_FAILED -> MoveRule.FAILED;
+            case PAUSED -> MoveRule.PAUSED;
+            case UNDER_MIN_ISR, NOT_IN_DESIRED_STATE -> MoveRule.NOT_READY;
+            case SOURCE_UNREACHABLE -> MoveRule.NO_SOURCE;
+            case NOT_SYNCED -> MoveRule.NOT_COMPARED;
+            case BRIDGE_NOT_LINKED -> MoveRule.NO_FENCE;
+            case DRILL_RUNNING -> MoveRule.DRILL;
+            case SWITCHOVER_UNFINISHED -> MoveRule.HELD;
+            case WRITTEN_AT_SOURCE -> MoveRule.TWO_WRITERS;
+            case DAEMON_DOWN, MIN_ISR_UNKNOWN -> MoveRule.WEAKER;
+            case DISCOVERY_STALE, SYNC_STALE, SYNC_UNKNOWN -> MoveRule.STALE;
+            case LAGGING, YIELDING, LAG_UNKNOWN -> MoveRule.LAG;
+            case RPO_EXCEEDED, RPO_AT_RISK, RPO_NOT_IN_FORCE -> MoveRule.RPO;
+            case NO_RECOVERY_POINT, OLD_RECOVERY_POINT -> MoveRule.RECOVERY_POINT;
+        };
+    }
+
+    /** Returns the rule of the partitions that have failed with a code. */
+    public static MoveRule of(FailureCode code) {
+        return switch (code) {
+            case SOURCE_TOPIC_RECREATED, DESTINATION_DELETED -> MoveRule.MISSING;
+            case SOURCE_PARTITION_MISSING -> MoveRule.WIDER;
+            case SOURCE_UNREACHABLE -> MoveRule.NO_SOURCE;
+            case SOURCE_TOPIC_DELETED,
+                    SOURCE_DIVERGED,
+                    SOURCE_LOST_DATA,
+                    SOURCE_UNSTABLE,
+                    CUT_OVER_LIMIT,
+                    CUT_TO_EMPTY,
+                    TAIL_DIFFERS,
+                    SALVAGE_FAILED,
+                    FOREIGN_WRITE,
+                    LONG_PAUSE,
+                    UPLOADED_DATA,
+                    LOG_MOVED,
+                    ALREADY_OPEN -> MoveRule.DIVERGED;
+            case SETTINGS_UNUSABLE,
+                    SOURCE_PROFILE_UNUSABLE,
+                    SOURCE_TOPIC_NOT_ALLOWED,
+                    SOURCE_UNAUTHENTICATED,
+                    SOURCE_UNAUTHORIZED,
+                    SOURCE_UNSUPPORTED,
+                    SOURCE_REFUSED,
+                    SOURCE_OTHER_CLUSTER,
+                    MIRROR_LOOP,
+                    REVERSE_NOT_STOPPED,
+                    POSITION_UNREADABLE,
+                    REWIND_REJECTED,
+                    REPLICAS_LAG,
+                    CORRUPT_EPOCH,
+                    CORRUPT_DATA,
+                    UNSAFE_BATCH,
+                    EPOCH_LIMIT,
+                    STATE_ROLLED_BACK,
+                    FENCE_REFUSED,
+                    GENERATION_OVERTAKEN,
+                    BRIDGE_REFUSED,
+                    BRIDGE_UNAVAILABLE,
+                    NOT_ENOUGH_REPLICAS,
+                    STORAGE_ERROR,
+                    RECORD_TOO_LARGE,
+                    OLD_MESSAGE_FORMAT,
+                    DISK_LOW,
+                    GAP,
+                    TIERED_STORAGE,
+                    UNEXPECTED -> MoveRule.FAILED;
+        };
+    }
+
+    /** Assesses a mirror for a move. Returns every finding, in order, with the failed partitions split by their code. */
+    public static List<Entry> entries(Move move, Evidence all) {
+        // Only a failback changes topics that were stopped earlier. Those that did stop stay, because they show a
+        // stopped mirror.
+        Evidence evidence = all.with(
+                all.partitions().stream()
+                        .filter(one -> move == Move.FAILBACK || one.isActive() || one.state() == StateName.STOPPED)
+                        .toList(),
+                all.coverage());
+        return Assessment.of(evidence, 0).findings().stream()
+                .flatMap(finding -> finding.code() == FindingCode.PARTITION_FAILED
+                        ? failures(evidence)
+                        : Stream.of(new Entry(finding, rule(finding))))
+                .toList();
+    }
+
+    private static MoveRule rule(Finding finding) {
+        if (finding.reason().equals(MORE_PARTITIONS)) {
+            return MoveRule.WIDER;
+        }
+        return NOT_SYNCED.entrySet().stream()
+                .filter(rule -> finding.code() == FindingCode.NOT_SYNCED
+                        && rule.getValue().contains(finding.reason()))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(of(finding.code()));
+    }
+
+    private static Stream<Entry> failures(Evidence evidence) {
+        Map<FailureCode, List<String>> names = new EnumMap<>(FailureCode.class);
+        for (PartitionEvidence partition : evidence.partitions()) {
+            Recorded recorded = partition.recorded();
+            if (recorded != null && recorded.state() == StateName.FAILED) {
+                Failure failure = recorded.failure();
+                names.computeIfAbsent(
+                                failure == null ? FailureCode.UNEXPECTED : failure.code(), code -> new ArrayList<>())
+                        .add(partition.name());
+            }
+        }
+        return names.entrySet().stream()
+                .map(one -> new Entry(
+                        new Finding(
+                                FindingCode.PARTITION_FAILED,
+                                one.getKey().name(),
+                                one.getValue().size(),
+                                one.getValue(),
+                                -1),
+                        of(one.getKey())));
+    }
+}
