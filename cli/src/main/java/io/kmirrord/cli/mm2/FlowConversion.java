@@ -17,11 +17,12 @@ import java.util.stream.Stream;
 /**
  * Makes a mirror of a flow.
  *
- * @param cycles whether the source has topics that were copied from the target, under its alias
+ * @param cycles the prefix of the source's topics that were copied from the target, if there are any
  * @param names of the mirror's topics
  * @param notes what an operator must know is added to them
  */
-record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, TopicNames names, List<String> notes) {
+record FlowConversion(
+        Mm2Properties properties, Flow flow, Optional<String> cycles, TopicNames names, List<String> notes) {
     /** Those of MirrorMaker 2 itself, which it never copies, or which mean nothing without it. */
     private static final List<String> OWN_TOPICS =
             List.of("mm2.*\\.internal", ".*\\.checkpoints\\.internal", "heartbeats", ".*\\.heartbeats");
@@ -70,9 +71,7 @@ record FlowConversion(Mm2Properties properties, Flow flow, boolean cycles, Topic
         }
         var excludes = new ArrayList<>(given.orElse(REPLICAS));
         excludes.addAll(OWN_TOPICS);
-        if (cycles) {
-            excludes.add(flow.target().replace(".", "\\.") + "\\..*");
-        }
+        cycles.ifPresent(prefix -> excludes.add(prefix.replace(".", "\\.") + ".*"));
         return excludes.stream().distinct().toList();
     }
 

@@ -4,6 +4,7 @@ package io.kmirrord.cli.mm2;
 import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.mm2.Mm2Properties.Flow;
+import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.settings.TopicNames;
 import java.io.IOException;
@@ -75,15 +76,17 @@ public record Mm2Migration(
         int unprefixed = 0;
         for (var flow : flows) {
             var policy = properties.ofFlow(flow, "replication.policy.class", where);
-            String prefix = input.aliases().getOrDefault(flow.source(), flow.source())
-                    + properties
-                            .ofFlow(flow, "replication.policy.separator", where)
-                            .orElse(".");
+            String prefix = prefix(input, properties, flow, where);
             var keepsNames = policy.orElse("").endsWith("IdentityReplicationPolicy") || prefix.isEmpty();
             var names = keepPrefix && !keepsNames ? prefixed(file, flow, policy, prefix) : TopicNames.SAME;
             unprefixed += names.hasPrefix() ? 0 : 1;
             naming.add(names.hasPrefix() ? prefixedNames(flow, prefix) : names(flow, keepsNames, prefix));
-            var cycles = !keepsNames && enabled.stream().anyMatch(flow::isReverseOf);
+            // Read from a copy, because the properties of the reverse flow are not converted.
+            Optional<String> cycles = enabled.stream()
+                    .filter(other -> !keepsNames && flow.isReverseOf(other))
+                    .findFirst()
+                    .map(reverse -> prefix(input, new Mm2Properties(file, input.values()), reverse, where))
+                    .filter(Names::isTopic);
             var mirror = new FlowConversion(properties, flow, cycles, names, notes).mirror();
             mirrors.add(mirror);
             profiles.put(flow.name(), new ProfileConversion(properties, flow, notes).text(mirror));
@@ -105,6 +108,11 @@ public record Mm2Migration(
                 profiles,
                 notes,
                 input.labelled(properties.fates(new UnconvertedProperties(target, flows, properties.clusters()))));
+    }
+
+    private static String prefix(Mm2Input input, Mm2Properties properties, Flow flow, String where) {
+        return properties.sourceAlias(flow, where).orElse(input.aliases().getOrDefault(flow.source(), flow.source()))
+                + properties.ofFlow(flow, "replication.policy.separator", where).orElse(".");
     }
 
     private static String target(String file, List<Flow> enabled, Optional<String> wanted) {

@@ -71,6 +71,13 @@ final class Mm2Properties {
         return take(List.of(flow.prefix() + key, key), PropertyResult.takenOver(where));
     }
 
+    /** Takes over the alias that replaces the source's name in topic names, with the precedence of MirrorMaker 2. */
+    Optional<String> sourceAlias(Flow flow, String where) {
+        return take(
+                List.of(flow.prefix() + Connector.SOURCE_ALIAS, flow.source() + ".alias", Connector.SOURCE_ALIAS),
+                PropertyResult.takenOver(where));
+    }
+
     /** Records the result of a property of a flow, where the result depends on its value. */
     void settle(Flow flow, String key, PropertyResult result) {
         take(List.of(flow.prefix() + key, key), result);
