@@ -17,9 +17,18 @@ record NamedFiles(SettingsReader keys, TrustedFiles files, Map<String, String> i
 
     /** Returns a secret of one line, such as a password; empty if it is not set or its file cannot be read. */
     String line(String key) {
+        return line(key, files::line);
+    }
+
+    /** As {@link #line(String)}, and accepts an empty file. */
+    String lineOrEmpty(String key) {
+        return line(key, file -> files.line(file, true));
+    }
+
+    private String line(String key, Function<Path, String> reader) {
         String secret = inline.get(key);
         if (secret == null) {
-            return keys.optional(key, "", text -> at(text, files::line));
+            return keys.optional(key, "", text -> at(text, reader));
         }
         if (keys.isSet(key)) {
             keys.problem(key + " is set, and the profile also contains that secret inline; remove one of them");

@@ -2,6 +2,10 @@
 package io.kmirrord.daemon.source.profile;
 
 import io.kmirrord.statemachine.settings.SettingsReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +73,21 @@ record TlsKeys(SettingsReader keys, NamedFiles named) {
         named.path(location, secret, path -> properties.put(location, path));
         String type = keys.optional(prefix + "type", typeOf(String.valueOf(properties.get(location))), TlsKeys::type);
         properties.put(prefix + "type", type);
-        password(prefix + "password", properties);
+        if (properties.get(location) instanceof String path && opensWithEmptyPassword(path)) {
+            // Kafka distinguishes it from no password, with which a PKCS12 store shows no certificate.
+            properties.put(prefix + "password", named.lineOrEmpty(prefix + "password.file"));
+        } else {
+            password(prefix + "password", properties);
+        }
+    }
+
+    private static boolean opensWithEmptyPassword(String path) {
+        try {
+            return KeyStore.getInstance(Path.of(path).toFile(), new char[0]).size() > 0;
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            // It has a password, is PEM text, or is damaged, which is reported when the profile's stores are loaded.
+            return false;
+        }
     }
 
     private void password(String key, Map<String, Object> properties) {

@@ -162,6 +162,10 @@ final class TrustedFiles {
 
     /** Reads a file of one line, such as a password, without line endings. Spaces are part of the value. */
     String line(Path file) {
+        return line(file, false);
+    }
+
+    String line(Path file, boolean mayBeEmpty) {
         List<String> lines;
         try {
             lines = OperatorFiles.text(read(file, true))
@@ -170,6 +174,9 @@ final class TrustedFiles {
                     .toList();
         } catch (FileFormatException e) {
             throw unreadable(file, e);
+        }
+        if (lines.isEmpty() && mayBeEmpty) {
+            return "";
         }
         if (lines.size() != 1) {
             throw new IllegalArgumentException(file + (lines.isEmpty() ? " is empty" : " has several lines")
