@@ -15,6 +15,8 @@ public final class StateTopicException extends RuntimeException {
         FOREIGN_FORMAT,
         /** Partition count or cleanup policy is wrong. */
         WRONG_SETTINGS,
+        /** A create-topic policy of the cluster rejects the topic. */
+        POLICY_VIOLATION,
         /** The cluster mirrors natively: the topic's name belongs to its brokers (hazards.md#native-mirroring). */
         NATIVE_MIRRORING,
         /** The cluster does not let the client in: TLS, a certificate, user or password. */

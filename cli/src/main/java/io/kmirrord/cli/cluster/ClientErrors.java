@@ -69,6 +69,7 @@ final class ClientErrors {
             case NOT_FOUND -> CliError.STATE_TOPIC_MISSING;
             case FOREIGN_FORMAT -> CliError.FOREIGN_FORMAT;
             case WRONG_SETTINGS -> CliError.WRONG_STATE_TOPIC;
+            case POLICY_VIOLATION -> CliError.TOPIC_POLICY;
             case NATIVE_MIRRORING -> CliError.NATIVE_MIRRORING;
             case LOGIN_REFUSED -> CliError.LOGIN_REFUSED;
             case NOT_AUTHORIZED -> CliError.NOT_AUTHORIZED;

@@ -191,6 +191,10 @@ public enum CliError {
             2051,
             "%s of mirror '%s' failed, and %s: %s",
             "resolve the cause and run the command again; `mirrorctl list` shows the limits, and `mirrorctl rpo release {2:MIRROR}` removes them"),
+    TOPIC_POLICY(
+            2052,
+            "the destination's create-topic policy rejects a topic that kmirrord needs: %s",
+            "exempt the topic from the policy, or create it with kafka-topics.sh and the nearest values that the policy accepts, keeping its partition count and cleanup.policy; then retry"),
     NOT_AUTHORIZED(
             3001,
             "not authorized: %s",

@@ -39,7 +39,11 @@ record StateTopicCheck(Optional<String> refusal, List<String> warnings) {
                     + " with a backup, then set the policy with kafka-configs");
         }
         List<String> warnings = new ArrayList<>(replication(topic, registered));
-        atMost(topic, TopicSettings.SEGMENT_BYTES, TopicSettings.STATE_SEGMENT_BYTES, warnings);
+        long rollMs = number(topic, TopicConfig.SEGMENT_MS_CONFIG);
+        // Either limit bounds the active segment, and a policy may forbid the size.
+        if (rollMs < 0 || rollMs > TopicSettings.HOUR_MS) {
+            atMost(topic, TopicSettings.SEGMENT_BYTES, TopicSettings.STATE_SEGMENT_BYTES, warnings);
+        }
         atLeast(topic, TopicSettings.MIN_COMPACTION_LAG_MS, TopicSettings.STATE_COMPACTION_LAG_MS, warnings);
         String timestamps = topic.config(TopicSettings.TIMESTAMPS);
         if (!timestamps.equals(TopicSettings.TIMESTAMPS_VALUE)) {

@@ -4,6 +4,8 @@ package io.kmirrord.statetopic.topic;
 import io.kmirrord.statemachine.view.StatePartitions;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.TopicConfig;
 
@@ -71,5 +73,22 @@ final class TopicSettings {
         configs.put(UNCLEAN, "false");
         configs.put(TIMESTAMPS, TIMESTAMPS_VALUE);
         return configs;
+    }
+
+    /** Returns a topic without segment.bytes, which policies often limit; empty if it has none. segment.ms still rolls it. */
+    static Optional<NewTopic> withDefaultSegmentSize(NewTopic topic) {
+        Map<String, String> configs = new HashMap<>(topic.configs());
+        return configs.remove(SEGMENT_BYTES) == null
+                ? Optional.empty()
+                : Optional.of(
+                        new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor()).configs(configs));
+    }
+
+    /** Returns the arguments of kafka-topics.sh that create a topic. */
+    static String arguments(NewTopic topic) {
+        StringBuilder text = new StringBuilder("--create --topic " + topic.name() + " --partitions "
+                + topic.numPartitions() + " --replication-factor " + topic.replicationFactor());
+        new TreeMap<>(topic.configs()).forEach((key, value) -> text.append(" --config " + key + "=" + value));
+        return text.toString();
     }
 }

@@ -29,6 +29,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
@@ -154,11 +155,25 @@ public final class TopicSetup {
             answers.getRaw(admin.createTopics(List.of(topic)).all());
             LOG.info("Created {}", topic);
         } catch (ExecutionException | TimeoutException e) {
+            if (Problems.unwrap(e) instanceof PolicyViolationException violation) {
+                NewTopic relaxed =
+                        TopicSettings.withDefaultSegmentSize(topic).orElseThrow(() -> rejected(topic, violation));
+                LOG.info("Retrying topic {} with the default segment.bytes: {}", topic.name(), violation.getMessage());
+                create(relaxed);
+                return;
+            }
             if (!(Problems.unwrap(e) instanceof TopicExistsException)) {
                 throw Problems.of(e, "creating topic " + topic.name(), "CREATE on topic " + topic.name(), config);
             }
             LOG.info("Topic {} was created by another at the same time", topic.name());
         }
+    }
+
+    private static StateTopicException rejected(NewTopic topic, PolicyViolationException violation) {
+        return new StateTopicException(
+                Reason.POLICY_VIOLATION,
+                violation.getMessage() + " (requested: " + TopicSettings.arguments(topic) + ")",
+                violation);
     }
 
     /** The broker that is asked next may not have heard of it yet. */

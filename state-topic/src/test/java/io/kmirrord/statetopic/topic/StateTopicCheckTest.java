@@ -82,7 +82,11 @@ final class StateTopicCheckTest {
 
     @Test
     void weakerSettingsAreReportedEachWithItsNameAndValue() {
-        TopicFacts topic = asCreated(3);
+        assertThat(StateTopicCheck.ofState(with(asCreated(3), "segment.bytes", "1073741824"), 3)
+                        .warnings())
+                .as("segment.ms rolls the segments")
+                .isEmpty();
+        TopicFacts topic = with(asCreated(3), "segment.ms", "604800000");
         Map<String, String> weaker = Map.of(
                 "min.insync.replicas", "2",
                 "unclean.leader.election.enable", "true",
