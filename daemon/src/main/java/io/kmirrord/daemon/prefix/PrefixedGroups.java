@@ -9,6 +9,7 @@ import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.LogRanges;
 import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.daemon.sync.groups.OffsetsLog;
 import io.kmirrord.statemachine.settings.TopicNames;
 import java.time.Duration;
 import java.util.HashMap;
@@ -98,5 +99,10 @@ final class PrefixedGroups implements ClusterGroups {
     @Override
     public CompletableFuture<Duration> retention() {
         return source.retention();
+    }
+
+    @Override
+    public CompletableFuture<OffsetsLog> offsetsLog() {
+        return source.offsetsLog();
     }
 }

@@ -9,6 +9,7 @@ import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.LogRanges;
 import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.daemon.sync.groups.OffsetsLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +42,7 @@ public final class FakeGroups implements ClusterGroups {
     private List<String> hidden = List.of();
     private @Nullable RuntimeException failure;
     private int rangesAsked;
+    private OffsetsLog offsetsLog = OffsetsLog.UNKNOWN;
 
     /** What every question fails with; null: none. */
     public synchronized void fail(@Nullable RuntimeException reason) {
@@ -251,5 +253,14 @@ public final class FakeGroups implements ClusterGroups {
     @Override
     public synchronized CompletableFuture<Set<String>> topics() {
         return CompletableFuture.completedFuture(topics);
+    }
+
+    public synchronized void offsetsLog(OffsetsLog log) {
+        offsetsLog = log;
+    }
+
+    @Override
+    public synchronized CompletableFuture<OffsetsLog> offsetsLog() {
+        return CompletableFuture.completedFuture(offsetsLog);
     }
 }

@@ -18,6 +18,9 @@ public final class SkipReasons {
     /** The destination had a matching topic of its own while it was the standby. */
     public static final String LOCAL_TOPIC = "LOCAL_TOPIC";
 
+    /** The destination keeps offsets that the source may have lost. */
+    public static final String OFFSETS_VANISHED = "OFFSETS_VANISHED";
+
     /** The reasons of the items that count the records that only the source has. */
     public static final Set<String> SOURCE_ONLY = Set.of(OLDER_ON_SOURCE, HISTORY_DELETED);
 

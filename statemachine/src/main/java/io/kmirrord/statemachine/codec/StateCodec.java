@@ -340,7 +340,19 @@ public final class StateCodec {
             value.putIfAbsent("holds", MAPPER.createArrayNode());
             value.putIfAbsent("moved", MAPPER.createArrayNode());
         }
+        supplyAddedToSyncs(value);
+    }
+
+    private static void supplyAddedToSyncs(ObjectNode value) {
+        if (value.has("acls")) {
+            value.putIfAbsent("vanishedMs", MAPPER.createObjectNode());
+        }
         if (value.path("cutsFollowed") instanceof ArrayNode cuts) {
+            for (JsonNode group : value.path("groups")) {
+                if (group instanceof ObjectNode one) {
+                    one.putIfAbsent("vanishedMs", LongNode.valueOf(0));
+                }
+            }
             value.putIfAbsent(
                     "revision", LongNode.valueOf(value.path("partitions").size() + (long) cuts.size()));
             value.putIfAbsent("cutsOwed", MAPPER.createArrayNode());

@@ -370,10 +370,16 @@ public sealed interface RecordValue
      *
      * @param revision counts, from 1
      * @param acls in order
+     * @param vanishedMs by principal, the wall clock since which the removal of its ACLs is delayed
      */
-    record AclSync(long revision, List<Acl> acls, long atMs) implements Revised {
+    record AclSync(long revision, List<Acl> acls, long atMs, Map<String, Long> vanishedMs) implements Revised {
         public AclSync {
             acls = List.copyOf(acls);
+            vanishedMs = Map.copyOf(vanishedMs);
+        }
+
+        public AclSync(long revision, List<Acl> acls, long atMs) {
+            this(revision, acls, atMs, Map.of());
         }
     }
 

@@ -6,8 +6,9 @@ package io.kmirrord.statemachine.view;
  *
  * @param hadMembers the destination listed the group as one that has had members
  * @param digest of the offsets when this was recorded; {@code origin} says nothing about other offsets
+ * @param vanishedMs wall clock since which their removal is delayed, because the source may have lost them; 0 if it is not
  */
-public record SyncedGroup(String group, Origin origin, boolean hadMembers, String digest) {
+public record SyncedGroup(String group, Origin origin, boolean hadMembers, String digest, long vanishedMs) {
     /** The origin of several offsets is the last of their origins in this order. */
     public enum Origin {
         /** The group sync. */

@@ -195,7 +195,8 @@ final class StateCodecTest {
                                 List.of("orders-0/17-12-7"),
                                 List.of(new CutOwed("g", 0, 60, 90)),
                                 List.of("h"),
-                                List.of(new SyncedGroup("g", SyncedGroup.Origin.SYNC, false, "5f0c2b7e91d43a68")),
+                                List.of(new SyncedGroup(
+                                        "g", SyncedGroup.Origin.SYNC, false, "5f0c2b7e91d43a68", 2_590)),
                                 2_600)),
                 new StateRecord(
                         new RecordKey.ConfigSync("west", "orders", 17),
@@ -217,7 +218,11 @@ final class StateCodecTest {
                                         List.of(new ConfigDrift.Removal("cleanup.policy", "compact", true, 2_655))))),
                 new StateRecord(
                         new RecordKey.AclSync("west", 17, "TOPIC", "PREFIXED", "orders-"),
-                        new RecordValue.AclSync(2, List.of(new Acl("User:app", "*", "READ", "ALLOW")), 2_670)),
+                        new RecordValue.AclSync(
+                                2,
+                                List.of(new Acl("User:app", "*", "READ", "ALLOW")),
+                                2_670,
+                                Map.of("User:app", 2_665L))),
                 new StateRecord(
                         new RecordKey.SyncReport("west", "groups", 4),
                         new RecordValue.SyncReport(

@@ -9,6 +9,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.Rounds;
+import io.kmirrord.daemon.sync.configs.GroupConfigSync;
 import io.kmirrord.daemon.sync.diff.GroupReading;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
@@ -126,7 +127,9 @@ final class GroupsLeft {
                 continue;
             }
             String text = one.kind() + " " + one.name() + ": " + one.text();
-            if (!COMPARED.contains(one.kind())) {
+            if (one.reason().equals(GroupConfigSync.VANISHED)) {
+                notes.add(text);
+            } else if (!COMPARED.contains(one.kind())) {
                 obstacles.add(one.reason().equals(UNREADABLE) ? Obstacle.passing(text) : Obstacle.lasting(text));
             } else if (one.kind().equals("group") && one.reason().equals(UNREADABLE)) {
                 // The source no longer lists a group that our principal may not describe, so only the sync knows it.

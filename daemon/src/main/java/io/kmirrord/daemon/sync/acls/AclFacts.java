@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
+import io.kmirrord.daemon.sync.RemovalDelay;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.AclSettings;
@@ -40,8 +41,10 @@ public record AclFacts(
         Map<RecordKey.AclSync, RecordValue.AclSync> records,
         AclMemory memory,
         List<RecordKey> outdated,
-        Map<RecordKey.SyncReport, RecordValue.SyncReport> reports) {
-    static final AclFacts NONE = new AclFacts(null, null, 0, false, Map.of(), AclMemory.NONE, List.of(), Map.of());
+        Map<RecordKey.SyncReport, RecordValue.SyncReport> reports,
+        RemovalDelay delay) {
+    static final AclFacts NONE =
+            new AclFacts(null, null, 0, false, Map.of(), AclMemory.NONE, List.of(), Map.of(), RemovalDelay.KEEP);
 
     public AclFacts {
         records = Map.copyOf(records);
@@ -75,7 +78,8 @@ public record AclFacts(
             }
         }
         AclMemory others = new AclMemory(AclRecords.acls(now), memory.before(), memory.after());
-        return new AclFacts(settings, sourceClusterId, sinceGeneration, mirroring, now, others, outdated, reports);
+        return new AclFacts(
+                settings, sourceClusterId, sinceGeneration, mirroring, now, others, outdated, reports, delay);
     }
 
     /** Reads a view, on its thread; empty if the mirror does not exist. */
@@ -99,7 +103,8 @@ public record AclFacts(
                             others(view, name -> name.compareTo(mirror) < 0),
                             others(view, name -> name.compareTo(mirror) > 0)),
                     outdated,
-                    SyncReports.of(view, mirror, AclSync.SUBJECT));
+                    SyncReports.of(view, mirror, AclSync.SUBJECT),
+                    RemovalDelay.of(definition));
         });
     }
 

@@ -36,6 +36,10 @@ final class AclNotes {
                         + "; it is not synced: add it manually if the destination needs it, or exclude it with acls.exclude");
     }
 
+    static Skipped vanished(AclBinding acl, String kept) {
+        return acl(acl, AclReason.ACLS_VANISHED, "vanished on the source with most other ACLs: " + kept);
+    }
+
     static Skipped notAllowed(AclBinding acl, SourcePolicy policy) {
         return acl(
                 acl,

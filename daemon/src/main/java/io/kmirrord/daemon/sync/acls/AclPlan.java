@@ -5,6 +5,7 @@ import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
  * @param setBack those to be added that this mirror added before: somebody removed them here
  * @param memory what is to be recorded as added by this mirror before anything is changed
  * @param skipped what is never synced
+ * @param vanished those that the source may have lost, with the wall clock since which their removal is delayed
  */
 public record AclPlan(
         Set<AclBinding> wanted,
@@ -25,8 +27,11 @@ public record AclPlan(
         Set<AclBinding> removed,
         Set<AclBinding> setBack,
         Set<AclBinding> memory,
-        List<Skipped> skipped) {
+        List<Skipped> skipped,
+        Map<AclBinding, Long> vanished) {
+
     public AclPlan {
+        vanished = Map.copyOf(vanished);
         wanted = Set.copyOf(wanted);
         added = Set.copyOf(added);
         removed = Set.copyOf(removed);
@@ -96,7 +101,7 @@ public record AclPlan(
                 memory.add(acl);
             }
         }
-        return new AclPlan(wanted, added, removed, setBack, memory, skipped);
+        return new AclPlan(wanted, added, removed, setBack, memory, skipped, Map.of());
     }
 
     /** Returns whether skipping an ACL is harmless: it has no effect at the source, or an operator added it here. */

@@ -77,7 +77,7 @@ public record AclReader(
                 requested.policy(),
                 there.addressRanges(),
                 here.addressRanges());
-        AclPlan plan = AclPlan.of(situation);
+        AclPlan plan = VanishedAcls.delay(AclPlan.of(situation), situation, facts, state.nowMs());
         List<Skipped> users = plan.wanted().isEmpty()
                 ? List.of()
                 : AclUsers.notes(plan.wanted(), await(requested.acls()::users), await(destination::users));

@@ -25,6 +25,8 @@ public enum AclReason {
     PRINCIPAL_UNKNOWN,
     /** The daemon cannot check that the users exist here. */
     USERS_UNREADABLE,
+    /** The source may have lost it, so its removal is delayed. */
+    ACLS_VANISHED,
     NO_AUTHORIZER,
     /** The mirror's principal may not read ACLs at the source. */
     SOURCE_UNAUTHORIZED,

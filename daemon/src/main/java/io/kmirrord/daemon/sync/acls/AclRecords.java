@@ -61,16 +61,17 @@ final class AclRecords {
             long sinceGeneration,
             Map<RecordKey.AclSync, RecordValue.AclSync> before,
             Set<AclBinding> acls,
+            Map<AclBinding, Long> vanished,
             long nowMs) {
+        Map<RecordKey.AclSync, Map<String, Long>> delays = new HashMap<>();
+        vanished.forEach((acl, sinceMs) -> {
+            if (acls.contains(acl)) {
+                delays.computeIfAbsent(key(mirror, sinceGeneration, acl), key -> new HashMap<>())
+                        .merge(acl.entry().principal(), sinceMs, Math::max);
+            }
+        });
         Map<RecordKey.AclSync, List<Acl>> wanted = new HashMap<>();
-        acls.forEach(acl -> wanted.computeIfAbsent(
-                        new RecordKey.AclSync(
-                                mirror,
-                                sinceGeneration,
-                                acl.pattern().resourceType().name(),
-                                acl.pattern().patternType().name(),
-                                acl.pattern().name()),
-                        key -> new ArrayList<>())
+        acls.forEach(acl -> wanted.computeIfAbsent(key(mirror, sinceGeneration, acl), key -> new ArrayList<>())
                 .add(new Acl(
                         acl.entry().principal(),
                         acl.entry().host(),
@@ -83,11 +84,35 @@ final class AclRecords {
         wanted.forEach((key, list) -> {
             list.sort(ORDER);
             RecordValue.AclSync present = before.get(key);
-            if (present == null || !present.acls().equals(list)) {
+            Map<String, Long> delayed = delays.getOrDefault(key, Map.of());
+            if (present == null
+                    || !present.acls().equals(list)
+                    || !present.vanishedMs().equals(delayed)) {
                 long revision = present == null ? 1 : present.revision() + 1;
-                records.add(new StateRecord(key, new RecordValue.AclSync(revision, list, nowMs)));
+                records.add(new StateRecord(key, new RecordValue.AclSync(revision, list, nowMs, delayed)));
             }
         });
         return records;
+    }
+
+    private static RecordKey.AclSync key(String mirror, long sinceGeneration, AclBinding acl) {
+        return new RecordKey.AclSync(
+                mirror,
+                sinceGeneration,
+                acl.pattern().resourceType().name(),
+                acl.pattern().patternType().name(),
+                acl.pattern().name());
+    }
+
+    /** Returns since when removals are delayed. A principal's ACLs on one resource pattern share a delay. */
+    static Map<AclBinding, Long> vanished(Map<RecordKey.AclSync, RecordValue.AclSync> records) {
+        Map<AclBinding, Long> vanished = new HashMap<>();
+        records.forEach((key, value) -> acls(Map.of(key, value)).forEach(acl -> {
+            Long sinceMs = value.vanishedMs().get(acl.entry().principal());
+            if (sinceMs != null) {
+                vanished.put(acl, sinceMs);
+            }
+        }));
+        return vanished;
     }
 }

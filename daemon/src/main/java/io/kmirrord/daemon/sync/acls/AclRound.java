@@ -26,7 +26,13 @@ public record AclRound(AclFacts facts, AclPlan plan, List<Skipped> skipped, AclS
     /** A round that changes nothing and keeps what is recorded. */
     static AclRound nothing(AclFacts facts, List<Skipped> skipped, AclSides sides) {
         AclPlan plan = new AclPlan(
-                Set.of(), Set.of(), Set.of(), Set.of(), facts.memory().own(), List.of());
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                facts.memory().own(),
+                List.of(),
+                AclRecords.vanished(facts.records()));
         return new AclRound(facts, plan, skipped, sides);
     }
 

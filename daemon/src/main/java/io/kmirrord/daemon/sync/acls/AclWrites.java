@@ -46,7 +46,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
     AclRound carryOut(AclRound round) {
         AclPlan plan = round.plan();
         if (plan.isEmpty()) {
-            record(round.facts(), plan.memory());
+            record(round.facts(), plan.memory(), plan.vanished());
             return round;
         }
         // Asked first: what is recorded as added and was not would be taken for ours if an operator added it by hand.
@@ -54,7 +54,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
             return round.with(List.of(AclNotes.notAlterable("ALTER on the cluster is missing")));
         }
         // Before the change: whoever goes on after a crash must know what is not the destination's own.
-        AclFacts recorded = record(round.facts(), plan.memory());
+        AclFacts recorded = record(round.facts(), plan.memory(), plan.vanished());
         AclFacts present = reader.facts();
         boolean syncs = present.stillSyncs(round.facts());
         Done done = new Done();
@@ -66,16 +66,16 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
         Set<AclBinding> left = new HashSet<>(now.memory().own());
         left.removeAll(done.removed);
         plan.added().stream().filter(acl -> !done.added.contains(acl)).forEach(left::remove);
-        record(now, left);
+        record(now, left, plan.vanished());
         return round.with(done.skipped);
     }
 
-    private AclFacts record(AclFacts facts, Set<AclBinding> acls) {
-        if (acls.equals(facts.memory().own())) {
+    private AclFacts record(AclFacts facts, Set<AclBinding> acls, Map<AclBinding, Long> vanished) {
+        if (acls.equals(facts.memory().own()) && vanished.equals(AclRecords.vanished(facts.records()))) {
             return facts;
         }
-        List<StateRecord> records =
-                AclRecords.changes(state.mirror(), facts.sinceGeneration(), facts.records(), acls, state.nowMs());
+        List<StateRecord> records = AclRecords.changes(
+                state.mirror(), facts.sinceGeneration(), facts.records(), acls, vanished, state.nowMs());
         state.write(records);
         return facts.with(records);
     }

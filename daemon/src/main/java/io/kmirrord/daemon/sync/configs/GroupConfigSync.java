@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync.configs;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.RemovalDelay;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.kafka.Problems;
@@ -25,6 +26,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class GroupConfigSync {
     private static final Logger LOG = LoggerFactory.getLogger(GroupConfigSync.class);
+    /** The destination keeps group configs that the source may have lost. */
+    public static final String VANISHED = "GROUP_CONFIGS_VANISHED";
+
     private static final String KIND = "group config";
     private static final String OPT_OUT = ", or set groups.configs.sync.enabled=false";
     /** Groups that are compared again in one round, in turn. New groups and groups with a problem do not wait. */
@@ -37,6 +41,9 @@ public final class GroupConfigSync {
 
     private final Set<String> failing = new HashSet<>();
 
+    /** By group, the wall clock since which the removal of its configs is delayed. */
+    private final Map<String, Long> vanished = new HashMap<>();
+
     /** @param destination the configs of its groups */
     public GroupConfigSync(String mirror, ClusterConfigs destination) {
         this.mirror = mirror;
@@ -44,9 +51,10 @@ public final class GroupConfigSync {
     }
 
     /** Syncs the configs of groups, and returns what is not synced. A cluster that does not respond is reported too. */
-    public List<Skipped> run(ClusterConfigs source, Set<String> groups) {
+    public List<Skipped> run(ClusterConfigs source, Set<String> groups, RemovalDelay delay, long nowMs) {
         synced.keySet().retainAll(groups);
         failing.retainAll(groups);
+        vanished.keySet().retainAll(groups);
         Set<String> due = new TreeSet<>(groups);
         due.removeAll(synced.keySet());
         due.addAll(failing);
@@ -55,14 +63,14 @@ public final class GroupConfigSync {
             return List.of();
         }
         try {
-            return sync(source, due);
+            return sync(source, due, delay, nowMs);
         } catch (NoAnswerException e) {
             return List.of(new Skipped(
                     KIND, "all of them", ConfigReason.UNREADABLE.name(), "not synced: " + Problems.text(e.reason())));
         }
     }
 
-    private List<Skipped> sync(ClusterConfigs source, Set<String> groups) {
+    private List<Skipped> sync(ClusterConfigs source, Set<String> groups, RemovalDelay delay, long nowMs) {
         Map<String, ConfigAnswer> there = await(() -> source.read(groups));
         Map<String, List<Skipped>> problems = new TreeMap<>();
         Map<String, Map<String, String>> wanted = new TreeMap<>();
@@ -91,6 +99,19 @@ public final class GroupConfigSync {
             }
         });
         changes.values().removeIf(ConfigChange::isEmpty);
+        Set<String> emptied = new HashSet<>(changes.keySet());
+        emptied.removeIf(group -> !wanted.getOrDefault(group, Map.of()).isEmpty());
+        vanished.keySet().removeIf(group -> !emptied.contains(group) && !problems.containsKey(group));
+        if (RemovalDelay.isMass(emptied.size(), relevant.size())) {
+            emptied.forEach(group -> vanished.putIfAbsent(group, nowMs));
+        }
+        vanished.forEach((group, sinceMs) -> {
+            if (delay.keeps(sinceMs, nowMs)) {
+                changes.remove(group);
+                String text = "its configs vanished on the source with those of most groups: " + delay.text(sinceMs);
+                problems.putIfAbsent(group, List.of(new Skipped(KIND, group, VANISHED, text)));
+            }
+        });
         problems.putAll(alter(changes));
         failing.removeAll(groups);
         failing.addAll(problems.keySet());

@@ -48,6 +48,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Groups by Kafka's Admin client, which asks every coordinator. */
@@ -165,6 +166,37 @@ public final class AdminGroups implements ClusterGroups {
                         return operations != null && operations.contains(AclOperation.DESCRIBE);
                     });
         }
+    }
+
+    @Override
+    public CompletableFuture<OffsetsLog> offsetsLog() {
+        if (evidence.isDenied()) {
+            return CompletableFuture.completedFuture(OffsetsLog.UNKNOWN);
+        }
+        return admin.get()
+                .thenCompose(made -> new Listing(made).leaders().thenCompose(leaders -> offsetsLog(made, leaders)))
+                .exceptionally(problem -> {
+                    Throwable cause = Problems.unwrap(problem);
+                    if (cause instanceof UnknownTopicOrPartitionException) {
+                        return OffsetsLog.ABSENT;
+                    }
+                    if (Problems.isOfOneItem(cause)) {
+                        return OffsetsLog.UNKNOWN;
+                    }
+                    throw new CompletionException(cause);
+                });
+    }
+
+    private static CompletableFuture<OffsetsLog> offsetsLog(Admin admin, Map<Integer, Integer> leaders) {
+        Set<TopicPartition> led = leaders.entrySet().stream()
+                .filter(one -> one.getValue() >= 0)
+                .map(one -> new TopicPartition(ListingEvidence.OFFSETS_TOPIC, one.getKey()))
+                .collect(Collectors.toSet());
+        return offsets(admin, led, OffsetSpec.latest()).thenApply(found -> {
+            Map<Integer, Long> ends = new HashMap<>();
+            found.starts().forEach((partition, end) -> ends.put(partition.partition(), end));
+            return new OffsetsLog(leaders.size(), ends);
+        });
     }
 
     private static int leader(TopicPartitionInfo partition) {

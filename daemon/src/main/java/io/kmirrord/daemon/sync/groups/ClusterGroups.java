@@ -20,6 +20,9 @@ public interface ClusterGroups {
 
     CompletableFuture<GroupOffsets> offsets(Set<String> groups);
 
+    /** Requests the end offsets of {@code __consumer_offsets}, which are unknown without DESCRIBE on that topic. */
+    CompletableFuture<OffsetsLog> offsetsLog();
+
     /**
      * Asks which partitions the members of consumer groups are assigned. Groups that are not consumer groups, such as those
      * of Kafka Connect, and groups that our principal may not describe are left out.

@@ -6,6 +6,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.groups.OffsetOrigins.Orphans;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.SyncedGroup.Origin;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,19 +37,30 @@ record DeletedOffsets(GroupType type, ClusterGroups source, ClusterGroups destin
         return missing;
     }
 
-    /** Plans the removal of what only the sync wrote, and reports the rest. Sends no request if there is nothing to remove. */
-    void plan(GroupPlanner planner, GroupRound round, List<Orphans> found) {
-        List<Orphans> synced = new ArrayList<>();
+    /** Plans the removal of what only the sync wrote, and reports the rest. Sends no request if nothing is missing. */
+    void plan(GroupPlanner planner, GroupRound round, List<Orphans> found, VanishedOffsets vanished) {
+        List<Orphans> open = found.stream()
+                .filter(one -> one.tracked().origin() != Origin.LOCAL && !vanished.keeps(one))
+                .toList();
+        List<Orphans> confirmed = open.isEmpty() ? List.of() : confirm(planner, round, open);
+        if (!confirmed.isEmpty()) {
+            vanished.detect(found, confirmed, await(source::offsetsLog));
+        }
+        confirmed.stream()
+                .filter(one -> one.tracked().origin() == Origin.SYNC && !vanished.keeps(one))
+                .forEach(one -> planner.remove(one.group(), one.partitions()));
         for (Orphans one : found) {
-            switch (one.origin()) {
-                case SYNC -> synced.add(one);
-                case UNKNOWN -> planner.deletedOfUnknownOrigin(one.group(), one.topic(), type);
-                case LOCAL -> planner.deletedButUsed(one.group(), one.topic());
+            if (one.tracked().origin() == Origin.LOCAL) {
+                planner.deletedButUsed(one.group(), one.topic());
+            } else if (one.tracked().origin() == Origin.UNKNOWN && !vanished.keeps(one)) {
+                planner.deletedOfUnknownOrigin(one.group(), one.topic(), type);
             }
         }
-        if (synced.isEmpty()) {
-            return;
-        }
+    }
+
+    /** Returns the offsets that are missing in a second reading too, although the source has their partitions. */
+    private List<Orphans> confirm(GroupPlanner planner, GroupRound round, List<Orphans> synced) {
+        List<Orphans> confirmed = new ArrayList<>();
         Set<TopicPartition> partitions =
                 synced.stream().flatMap(one -> one.partitions().stream()).collect(Collectors.toSet());
         Set<String> groups = synced.stream().map(Orphans::group).collect(Collectors.toSet());
@@ -68,12 +80,13 @@ record DeletedOffsets(GroupType type, ClusterGroups source, ClusterGroups destin
                                     .offsets()
                                     .getOrDefault(one.group(), Map.of())
                                     .equals(present.offsets().get(one.group()));
-            if (doubt.isPresent() || !unchanged) {
+            if (doubt.isEmpty() && unchanged) {
+                confirmed.add(one);
+            } else if (one.tracked().origin() == Origin.SYNC) {
                 planner.deletionUnconfirmed(one.group(), one.topic(), doubt.orElse("a second reading differed"));
-            } else {
-                planner.remove(one.group(), one.partitions());
             }
         }
+        return confirmed;
     }
 
     /** Returns why the source's partition may not be the one that was replicated. */

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.groups;
 
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.PresentStates;
+import io.kmirrord.daemon.sync.RemovalDelay;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.StateName;
@@ -46,10 +47,11 @@ record GroupFacts(
         Map<Pair, CutOwed> owed,
         Map<String, RecordValue.GroupSync> synced,
         List<RecordKey> outdated,
-        Map<RecordKey.SyncReport, RecordValue.SyncReport> reports) {
+        Map<RecordKey.SyncReport, RecordValue.SyncReport> reports,
+        RemovalDelay delay) {
 
-    static final GroupFacts NONE =
-            new GroupFacts(null, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of());
+    static final GroupFacts NONE = new GroupFacts(
+            null, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of(), RemovalDelay.KEEP);
 
     GroupFacts {
         generations = Map.copyOf(generations);
@@ -74,7 +76,7 @@ record GroupFacts(
         }
         Map<TopicPartition, StateName> left = new HashMap<>(states);
         left.keySet().removeIf(partition -> topics.contains(partition.topic()));
-        return new GroupFacts(settings, generations, left, chosenStarts, cuts, owed, synced, outdated, reports);
+        return new GroupFacts(settings, generations, left, chosenStarts, cuts, owed, synced, outdated, reports, delay);
     }
 
     /** A cut that left the log's end at {@code to}; it was at {@code end} before. */
@@ -163,7 +165,8 @@ record GroupFacts(
                     owed,
                     synced,
                     outdated,
-                    SyncReports.of(view, mirror, type.subject()));
+                    SyncReports.of(view, mirror, type.subject()),
+                    RemovalDelay.of(definition));
         });
     }
 

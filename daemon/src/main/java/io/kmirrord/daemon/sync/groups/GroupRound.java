@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Offsets and groups of both sides in a round. Immutable; all of it is pure.
  *
  * @param source groups there
+ * @param log of the source, read before its offsets
  * @param committed at the source, of {@link #atSource}
  * @param local groups at the destination
  * @param present at the destination, of {@link #wanted}
@@ -30,6 +31,7 @@ record GroupRound(
         GroupFacts facts,
         GroupScope scope,
         GroupList source,
+        OffsetsLog log,
         GroupOffsets committed,
         GroupList local,
         GroupOffsets present) {

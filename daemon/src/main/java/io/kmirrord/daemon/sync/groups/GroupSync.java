@@ -98,7 +98,7 @@ public final class GroupSync implements AutoCloseable {
 
     public GroupSync(Parts parts) {
         this.parts = parts;
-        this.refresh = new OffsetRefresh(parts);
+        this.refresh = new OffsetRefresh(parts, origins);
         this.configs =
                 new GroupConfigSync(parts.state().mirror(), parts.destination().configs());
         this.streams = new StreamsCheck(parts);
@@ -150,6 +150,7 @@ public final class GroupSync implements AutoCloseable {
                 .mapToLong(entry -> entry.getValue().size())
                 .sum();
         List<Skipped> skipped = new ArrayList<>(done.plan().skipped());
+        skipped.addAll(vanished(done.facts()).report());
         done.refused()
                 .forEach((group, why) -> skipped.add(new Skipped(
                         "group",
@@ -170,7 +171,11 @@ public final class GroupSync implements AutoCloseable {
         List<Skipped> skipped = new ArrayList<>(streams.run(round));
         Set<String> configured = settings.configs() ? round.configured() : Set.of();
         if (!configured.isEmpty()) {
-            skipped.addAll(configs.run(parts.source().get().configs(), configured));
+            skipped.addAll(configs.run(
+                    parts.source().get().configs(),
+                    configured,
+                    round.facts().delay(),
+                    parts.state().nowMs()));
         }
         return skipped;
     }
@@ -265,10 +270,12 @@ public final class GroupSync implements AutoCloseable {
         Set<String> synced = new HashSet<>(memory.groups());
         synced.addAll(tracked);
         GroupList there = await(() -> source.list(scope));
+        OffsetsLog log =
+                there.isComplete() && !scope.of(there).isEmpty() ? await(source::offsetsLog) : OffsetsLog.UNKNOWN;
         GroupOffsets committed = await(() -> source.offsets(GroupRound.atSource(scope, there, synced)));
         GroupList local = await(() -> here.list(scope));
         GroupOffsets present = await(() -> here.offsets(GroupRound.wanted(facts, scope, committed, local, tracked)));
-        return new GroupRound(facts, scope, there, committed, local, present);
+        return new GroupRound(facts, scope, there, log, committed, local, present);
     }
 
     private GroupPlan plan(GroupRound round, ClusterGroups source) {
@@ -280,8 +287,13 @@ public final class GroupSync implements AutoCloseable {
                 .at(source, round.passed(logs), parts.state().nowMs());
         GroupPlanner planner = new GroupPlanner();
         round.plan(planner, starts, logs, kept, memory);
-        new DeletedOffsets(parts.type(), source, here).plan(planner, round, origins.observe(round, parts.type()));
+        new DeletedOffsets(parts.type(), source, here)
+                .plan(planner, round, origins.observe(round, parts.type()), vanished(round.facts()));
         return planner.plan();
+    }
+
+    private VanishedOffsets vanished(GroupFacts facts) {
+        return new VanishedOffsets(facts, origins, parts.state().nowMs());
     }
 
     private List<StateRecord> progress(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {

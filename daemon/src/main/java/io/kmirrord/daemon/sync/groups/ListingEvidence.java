@@ -62,9 +62,14 @@ final class ListingEvidence {
         }
     }
 
+    /** Returns whether a description of the offsets topic was denied recently. */
+    boolean isDenied() {
+        return System.nanoTime() - describeAgainNanos < 0;
+    }
+
     /** Lists groups. Probes come first: they wait for a leader, which would prove nothing about an earlier listing. */
     CompletableFuture<GroupList> list(Cluster cluster, GroupScope scope) {
-        if (System.nanoTime() - describeAgainNanos < 0) {
+        if (isDenied()) {
             return withoutLeaders(cluster, scope);
         }
         CompletableFuture<Map<Integer, Integer>> leaders = cluster.leaders();

@@ -27,7 +27,7 @@ final class OffsetOrigins {
     /** Of a topic's entries in the state topic. Further groups are tracked only until the coordinator changes. */
     private static final int MOST_BYTES = 200_000;
 
-    private static final int ENTRY_BYTES = 80;
+    private static final int ENTRY_BYTES = 108;
     /** Consumers without group membership commit continuously, so records that only renew digests are rationed. */
     private static final long RENEWAL_MS = Duration.ofMinutes(5).toMillis();
 
@@ -61,7 +61,7 @@ final class OffsetOrigins {
     }
 
     /** Offsets of a group in one topic that the destination has and the source has not. */
-    record Orphans(String group, String topic, Set<TopicPartition> partitions, SyncedGroup.Origin origin) {}
+    record Orphans(String group, String topic, Set<TopicPartition> partitions, TrackedOffsets tracked) {}
 
     /** Follows the topics that have a MIRRORING partition. To be called before each reading. */
     void enter(GroupFacts facts, long nowMs) {
@@ -86,6 +86,19 @@ final class OffsetOrigins {
         Set<String> groups = new HashSet<>();
         forEachMirroring((name, topic) -> groups.addAll(topic.groups.keySet()));
         return groups;
+    }
+
+    /** Returns by group since when offsets in a topic have vanished, including groups that its record has no room for. */
+    Map<String, Long> vanished(GroupFacts facts, String name) {
+        Map<String, Long> vanished = new TreeMap<>();
+        Topic topic = topics.get(name);
+        if (topic == null || topic.generation != facts.generations().getOrDefault(name, -1L)) {
+            facts.recorded(name).groups().forEach(one -> vanished.put(one.group(), one.vanishedMs()));
+        } else {
+            topic.groups.forEach((group, tracked) -> vanished.put(group, tracked.vanishedMs()));
+        }
+        vanished.values().removeIf(sinceMs -> sinceMs == 0);
+        return vanished;
     }
 
     private void forEachMirroring(BiConsumer<String, Topic> action) {
@@ -128,7 +141,9 @@ final class OffsetOrigins {
                     Set<TopicPartition> missing =
                             DeletedOffsets.missing(type, round.source(), round.committed(), group, offsets.keySet());
                     if (!missing.isEmpty()) {
-                        orphans.add(new Orphans(group, name, missing, tracked.origin()));
+                        orphans.add(new Orphans(group, name, missing, tracked));
+                    } else if (offsets.keySet().stream().allMatch(one -> round.committed(group, one) != null)) {
+                        tracked.foundOnSource(round.log().end(group));
                     }
                 }
             });
@@ -139,8 +154,11 @@ final class OffsetOrigins {
     private void track(GroupRound round, String group, TopicPartition partition) {
         Topic topic = topics.get(partition.topic());
         if (topic != null) {
-            topic.groups.computeIfAbsent(
-                    group, name -> new TrackedOffsets(round.local().joined().contains(group)));
+            topic.groups.computeIfAbsent(group, name -> {
+                TrackedOffsets first = new TrackedOffsets(round.local().joined().contains(group));
+                first.foundOnSource(round.log().end(group));
+                return first;
+            });
         }
     }
 
@@ -226,7 +244,7 @@ final class OffsetOrigins {
 
     private static List<SyncedGroup> withoutDigests(List<SyncedGroup> entries) {
         return entries.stream()
-                .map(one -> new SyncedGroup(one.group(), one.origin(), one.hadMembers(), ""))
+                .map(one -> new SyncedGroup(one.group(), one.origin(), one.hadMembers(), "", one.vanishedMs()))
                 .toList();
     }
 }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * commit: where a topic is idle, or the source has been silent for days, a failover would leave groups with offsets that are
  * about to expire. It is not left to the stops, as several daemons stop partitions at the same time and would fence each other.
  *
- * <p>Groups that the source has no more are not refreshed, so that they expire here too. Confined to one thread; blocks.
+ * <p>Groups that the source has deleted are not refreshed, so that they expire here too. Confined to one thread; blocks.
  */
 final class OffsetRefresh {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetRefresh.class);
@@ -43,9 +43,11 @@ final class OffsetRefresh {
             EnumSet.of(StateName.MIRRORING, StateName.PAUSING, StateName.PAUSED, StateName.FAILED);
 
     private final GroupSync.Parts parts;
+    private final OffsetOrigins origins;
     private long dueMs = -1;
 
-    OffsetRefresh(GroupSync.Parts parts) {
+    OffsetRefresh(GroupSync.Parts parts, OffsetOrigins origins) {
+        this.origins = origins;
         this.parts = parts;
     }
 
@@ -87,7 +89,12 @@ final class OffsetRefresh {
         GroupScope scope = new GroupScope(settings);
         GroupList local = await(() -> here.list(scope));
         GroupOffsets present = await(() -> here.offsets(StopRound.wanted(scope, local)));
-        Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = unchanged(facts, present, which);
+        VanishedOffsets vanished =
+                new VanishedOffsets(facts, origins, parts.state().nowMs());
+        Map<String, Map<String, Long>> kept = new HashMap<>();
+        Predicate<Pair> isKept = pair ->
+                kept.computeIfAbsent(pair.partition().topic(), vanished::kept).containsKey(pair.group());
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = unchanged(facts, present, which.or(isKept));
         if (commits.isEmpty()) {
             return;
         }

@@ -28,7 +28,7 @@ public record OffsetsLeft(
     /**
      * A group's offsets in one topic.
      *
-     * @param synced they are proven to be the sync's; otherwise a consumer may have committed them
+     * @param synced they are the sync's to remove; otherwise a consumer may have committed them, or the source lost them
      */
     public record Left(String group, String topic, boolean synced) {}
 
@@ -62,7 +62,8 @@ public record OffsetsLeft(
                     new HashMap<>(present.offsets().getOrDefault(one.group(), Map.of()));
             ours.keySet().removeIf(partition -> !partition.topic().equals(topic));
             if (!missing(committed, one, ours.keySet()).isEmpty()) {
-                left.add(new Left(one.group(), topic, one.digest().equals(TrackedOffsets.digest(ours))));
+                boolean synced = one.vanishedMs() == 0 && one.digest().equals(TrackedOffsets.digest(ours));
+                left.add(new Left(one.group(), topic, synced));
             }
         }));
         return left;

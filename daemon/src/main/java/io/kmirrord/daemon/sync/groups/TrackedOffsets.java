@@ -31,6 +31,12 @@ final class TrackedOffsets {
 
     private boolean hadMembers;
 
+    /** See {@link SyncedGroup#vanishedMs}. */
+    private long vanishedMs;
+
+    /** The end of the group's {@link OffsetsLog} partition when the source last had all of these offsets. */
+    private long sourceLogEnd;
+
     TrackedOffsets(boolean hadMembers) {
         this.hadMembers = hadMembers;
     }
@@ -38,6 +44,7 @@ final class TrackedOffsets {
     TrackedOffsets(SyncedGroup recorded) {
         this(recorded.hadMembers());
         inherited = recorded;
+        vanishedMs = recorded.vanishedMs();
     }
 
     /**
@@ -69,6 +76,9 @@ final class TrackedOffsets {
                 partition,
                 new Known(used ? Origin.LOCAL : originOf(partition, offset, asOnSource.test(partition)), offset)));
         offsets.forEach(sent::remove);
+        if (origin() == Origin.LOCAL) {
+            vanishedMs = 0;
+        }
     }
 
     private Origin originOf(TopicPartition partition, CommittedOffset offset, boolean asOnSource) {
@@ -84,6 +94,32 @@ final class TrackedOffsets {
             return Origin.LOCAL;
         }
         return before.origin() == Origin.UNKNOWN && asOnSource ? Origin.SYNC : before.origin();
+    }
+
+    /** The source has an offset in each of the partitions. {@code logEnd} is -1 if it is unknown. */
+    void foundOnSource(long logEnd) {
+        vanishedMs = 0;
+        if (logEnd >= 0) {
+            // A source that has offsets but no such log stores them elsewhere, and its log proves nothing.
+            sourceLogEnd = logEnd == 0 ? -1 : logEnd;
+        }
+    }
+
+    /** Returns whether the source's log, at this end, is known to have no tombstone for these offsets. */
+    boolean lacksTombstone(long logEnd) {
+        return logEnd >= 0 && logEnd <= sourceLogEnd;
+    }
+
+    void vanished(long nowMs) {
+        vanishedMs = nowMs;
+    }
+
+    long vanishedMs() {
+        return vanishedMs;
+    }
+
+    int size() {
+        return known.size();
     }
 
     boolean isSynced(TopicPartition partition) {
@@ -124,7 +160,8 @@ final class TrackedOffsets {
         Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
         known.forEach((partition, one) -> offsets.put(partition, one.offset()));
         Origin origin = origin();
-        return Optional.of(new SyncedGroup(group, origin, hadMembers, origin == Origin.SYNC ? digest(offsets) : ""));
+        return Optional.of(
+                new SyncedGroup(group, origin, hadMembers, origin == Origin.SYNC ? digest(offsets) : "", vanishedMs));
     }
 
     /** Stored in the state topic, so the result for given offsets must never change. */

@@ -24,7 +24,7 @@ final class AclRecordsTest {
     private static final Acl OF_X = new Acl("User:x", "*", "READ", "ALLOW");
 
     private static List<StateRecord> changes(Map<RecordKey.AclSync, RecordValue.AclSync> before, AclBinding... acls) {
-        return AclRecords.changes("m", 3, before, Set.of(acls), 9);
+        return AclRecords.changes("m", 3, before, Set.of(acls), Map.of(), 9);
     }
 
     @Test

@@ -463,4 +463,51 @@ final class AclSyncTest {
                 .as("all, before a scope is declared")
                 .containsExactlyInAnyOrder(A, OUT_OF_SCOPE);
     }
+
+    @Test
+    void aclsThatVanishTogetherStayForTheDelayAlsoUnderAnotherCoordinator() {
+        source.put(A, B, DENY);
+        round();
+        source.take(A, B, DENY);
+        assertThat(reasons(round())).hasSize(3).containsOnly("ACLS_VANISHED");
+        int writes = topic.writes().size();
+        round();
+        assertThat(topic.writes()).hasSize(writes);
+
+        source.put(A, DENY);
+        assertThat(reasons(round(sync(MIRROR, 2, source)))).containsExactly("ACLS_VANISHED");
+        source.take(A);
+        round();
+        assertThat(here.present()).as("a revocation during the delay").containsExactlyInAnyOrder(B, DENY);
+
+        AclSync nextDay = new AclSync(
+                new MirrorState(topic, topic, MIRROR, 3, () -> 86_401_000),
+                () -> new SourceAcls(source, SourcePolicy.EVERYTHING),
+                here,
+                Set.of());
+        define(MIRROR, 2, SINCE, Map.of("on.source.shrink", "keep"));
+        assertThat(reasons(round(nextDay))).containsExactly("ACLS_VANISHED");
+        define(MIRROR, 3, SINCE, Map.of());
+        assertThat(round(nextDay)).isEmpty();
+        assertThat(here.present()).containsExactly(DENY);
+    }
+
+    @Test
+    void onlyTheLossOfMostPrincipalsIsDelayed() {
+        AclBinding[] ofOne = {A, B, read("orders-c", "User:app"), read("orders-d", "User:app")};
+        AclBinding[] ofThree = {DENY, read("orders-a", "User:two"), read("orders-a", "User:three")};
+        source.put(OUT_OF_SCOPE);
+        source.put(ofOne);
+        source.put(ofThree);
+        round();
+        source.take(ofOne);
+        assertThat(round()).isEmpty();
+        source.take(ofThree);
+        round();
+        assertThat(here.present()).containsExactlyInAnyOrder(ofThree);
+
+        define(MIRROR, 2, SINCE, Map.of("on.source.shrink", "apply"));
+        assertThat(round()).isEmpty();
+        assertThat(here.present()).isEmpty();
+    }
 }

@@ -85,4 +85,21 @@ class GroupConfigsTest {
                 .isEmpty();
         assertThat(disabled.here.configs().altered()).isEmpty();
     }
+
+    @Test
+    void configsThatVanishTogetherStayForTheDelay() {
+        List<String> groups = List.of("a", "b", "c");
+        groups.forEach(name -> group(site, name, A0));
+        sync.rounds().now();
+        groups.forEach(name -> site.source.configs().set(name, ISOLATION, null));
+        assertThat(sync.rounds().now()).extracting(Skipped::reason).hasSize(3).containsOnly("GROUP_CONFIGS_VANISHED");
+
+        group(site, "a", A0);
+        assertThat(sync.rounds().now()).extracting(Skipped::name).containsExactly("b", "c");
+        assertThat(site.here.configs().own("b")).containsOnlyKeys(ISOLATION);
+
+        site.nowMs.addAndGet(86_400_000);
+        assertThat(sync.rounds().now()).isEmpty();
+        assertThat(site.here.configs().own("b")).isEmpty();
+    }
 }
