@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicIdPartition;
@@ -48,11 +50,34 @@ record BrokerCheck(WireClient client, Findings findings) {
             try {
                 fetch(broker, positions).stream().findFirst().ifPresent(readable -> lookUp(broker, readable));
             } catch (RuntimeException e) {
-                Failure failure = PartitionFailures.of(e);
-                findings.add(
-                        "broker " + broker, failure.detail(), failure.code().remedy());
+                failed(broker, e);
             }
         });
+    }
+
+    /** Connects to the brokers that lead none of the topics, which compares their cluster id: they may coordinate groups. */
+    void others(Set<Integer> brokers, List<ClusterMetadata.Topic> topics) {
+        if (topics.isEmpty()) {
+            return;
+        }
+        Set<Integer> others = new TreeSet<>(brokers);
+        topics.forEach(topic -> topic.partitions().forEach(partition -> others.remove(partition.leaderId())));
+        TopicIdPartition any = new TopicIdPartition(
+                topics.get(0).id(), 0, String.valueOf(topics.get(0).name()));
+        for (int broker : others) {
+            try (FetchSession session = client.openSession(broker, NOTHING)) {
+                // Any response will do, also that the broker is not the leader.
+                await(session.fetchUnthrottled(List.of(new FetchPosition(any, 0, -1, -1, 1)), List.of()))
+                        .close();
+            } catch (RuntimeException e) {
+                failed(broker, e);
+            }
+        }
+    }
+
+    private void failed(int broker, RuntimeException problem) {
+        Failure failure = PartitionFailures.of(problem);
+        findings.add("broker " + broker, failure.detail(), failure.code().remedy());
     }
 
     /** Returns the positions that can be read. */

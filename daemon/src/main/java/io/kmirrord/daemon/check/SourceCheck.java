@@ -91,6 +91,8 @@ final class SourceCheck {
             Set<String> names = new TreeSet<>();
             topics.forEach(topic -> names.add(String.valueOf(topic.name())));
             new BrokerCheck(connection.client(), findings).run(topics);
+            new BrokerCheck(connection.client(), findings)
+                    .others(answer.brokers().keySet(), topics);
             if (settings.consistentWindowMs() > 0) {
                 transactionLogs(connection, answer);
             }
@@ -296,7 +298,6 @@ final class SourceCheck {
         }
     }
 
-    /** Kafka's own clients follow no address map. */
     private void admin(String what, RuntimeException problem) {
         findings.add(
                 what,

@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The client of a mirror's source, which copies records. Thread-safe.
@@ -36,8 +37,11 @@ public record SourceConnection(SourceProfile profile, WireClient client) impleme
         kafkaClient.put("client.id", "kmirrord-" + mirror);
         kafkaClient.put("default.api.timeout.ms", String.valueOf(2 * settings.requestTimeoutMs()));
         kafkaClient.put("request.timeout.ms", String.valueOf(settings.requestTimeoutMs()));
-        SourceAdmin admin =
-                new AdminSource(kafkaClient, profile.policy(), () -> client.metadata(TopicSelection.none()));
+        SourceAdmin admin = new AdminSource(
+                kafkaClient,
+                profile.policy(),
+                () -> client.metadata(TopicSelection.none())
+                        .thenApply(answer -> Optional.ofNullable(answer.clusterId())));
         TopicNames names = profile.policy().names();
         return names.hasPrefix() ? new PrefixedAdmin(admin, names) : admin;
     }

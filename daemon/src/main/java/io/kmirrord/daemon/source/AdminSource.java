@@ -12,14 +12,16 @@ import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.GroupType;
-import io.kmirrord.statetopic.kafka.AnswerLimit;
+import io.kmirrord.protocol.WireException;
 import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +36,7 @@ import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +53,7 @@ public final class AdminSource implements SourceAdmin {
     private static final int PRODUCERS_TIMEOUT_MS = 5_000;
 
     private final Map<String, Object> settings;
-    private final Supplier<? extends CompletableFuture<?>> greeting;
+    private final Supplier<CompletableFuture<Optional<String>>> greeting;
     private final ClusterGroups groups = new AdminGroups(GroupType.CONSUMER, this::made);
     private final ClusterGroups shareGroups = new AdminGroups(GroupType.SHARE, this::made);
     private final SourceAcls acls;
@@ -60,6 +63,9 @@ public final class AdminSource implements SourceAdmin {
     /** Confined to the thread of {@link #io}. */
     private @Nullable Admin admin;
 
+    /** The client that has reported the same cluster id as the greeting. */
+    private volatile @Nullable Admin verified;
+
     private volatile boolean closed;
 
     /**
@@ -67,10 +73,10 @@ public final class AdminSource implements SourceAdmin {
      *
      * @param settings of Kafka's client
      * @param policy what this host allows to take from the source
-     * @param greeting asks the source something by the daemon's own client, before each question
+     * @param greeting requests the source's cluster id with the daemon's own client, before each question
      */
     public AdminSource(
-            Map<String, Object> settings, SourcePolicy policy, Supplier<? extends CompletableFuture<?>> greeting) {
+            Map<String, Object> settings, SourcePolicy policy, Supplier<CompletableFuture<Optional<String>>> greeting) {
         this.settings = Map.copyOf(settings);
         this.greeting = greeting;
         acls = new SourceAcls(new AdminAcls(this::made), policy);
@@ -78,7 +84,11 @@ public final class AdminSource implements SourceAdmin {
 
     @Override
     public CompletableFuture<String> clusterId() {
-        return made().thenCompose(made -> Answers.future(made.describeCluster().clusterId()));
+        return made().thenCompose(AdminSource::clusterId);
+    }
+
+    private static CompletableFuture<String> clusterId(Admin client) {
+        return Answers.future(client.describeCluster().clusterId());
     }
 
     @Override
@@ -167,12 +177,32 @@ public final class AdminSource implements SourceAdmin {
         if (closed) {
             return CompletableFuture.failedFuture(new SourceClosedException());
         }
-        return greeting.get().handle((greeted, refused) -> refused).thenCompose(refused -> {
+        CompletableFuture<Optional<String>> expected = greeting.get();
+        return expected.handle((greeted, refused) -> refused).thenCompose(refused -> {
             try {
-                return CompletableFuture.supplyAsync(() -> admin(refused), io);
+                return CompletableFuture.supplyAsync(() -> admin(refused), io)
+                        .thenCompose(made -> verify(made, expected.join()));
             } catch (RejectedExecutionException e) {
                 return CompletableFuture.failedFuture(new SourceClosedException());
             }
+        });
+    }
+
+    /** The two clients have separate connections, which can lead to different clusters (hazards.md#wrong-source-cluster). */
+    private CompletableFuture<Admin> verify(Admin made, Optional<String> expected) {
+        if (made.equals(verified) || expected.isEmpty()) {
+            return CompletableFuture.completedFuture(made);
+        }
+        return clusterId(made).thenApply(reported -> {
+            if (!expected.get().equals(reported)) {
+                forget();
+                throw WireException.found(
+                        Errors.INCONSISTENT_CLUSTER_ID,
+                        "the connection for groups, configs and ACLs reports cluster id " + reported + "; expected: "
+                                + expected.get() + ". Check the bootstrap servers and the address map");
+            }
+            verified = made;
+            return made;
         });
     }
 
@@ -189,7 +219,7 @@ public final class AdminSource implements SourceAdmin {
             throw refused instanceof CompletionException wrapped ? wrapped : new CompletionException(refused);
         }
         if (known == null) {
-            known = AnswerLimit.of(Admin.create(settings));
+            known = RoutedClients.admin(settings);
             admin = known;
         }
         return known;

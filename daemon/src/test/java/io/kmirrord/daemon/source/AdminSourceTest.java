@@ -8,6 +8,7 @@ import io.kmirrord.daemon.sync.SourceClosedException;
 import io.kmirrord.testkit.fault.ClosedPort;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ final class AdminSourceTest {
                             "default.api.timeout.ms", "500",
                             "request.timeout.ms", "500"),
                     SourcePolicy.EVERYTHING,
-                    () -> CompletableFuture.completedFuture("let in"));
+                    () -> CompletableFuture.completedFuture(Optional.empty()));
             CompletableFuture<?> before = source.clusterId();
             source.close();
             assertThat(before).failsWithin(20, TimeUnit.SECONDS);

@@ -12,6 +12,9 @@ import io.kmirrord.protocol.client.NettyWireClient;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.ClientSettings;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.testkit.mirror.ProfileFiles;
 import java.nio.file.Path;
 import java.util.Map;
@@ -20,8 +23,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,10 @@ final class ProfileClients implements AutoCloseable {
     /** Makes the client that copies records. */
     WireClient wire(SourceProfile profile) {
         return NettyWireClient.create(
-                WireConfig.of(profile.bootstrap(), "test", new Random(1)).withSecurity(profile.login()), resources);
+                WireConfig.of(profile.bootstrap(), "test", new Random(1))
+                        .withSecurity(profile.login())
+                        .withAddressMap(profile.addresses()),
+                resources);
     }
 
     /** Connects as the client that copies records does, and fails if it is let in. */
@@ -88,11 +92,11 @@ final class ProfileClients implements AutoCloseable {
         if (refusal != null) {
             throw new AssertionError(refusal);
         }
-        try (Admin admin = Admin.create(profile.kafkaClient())) {
+        try (Admin admin = RoutedClients.admin(profile.kafkaClient())) {
             admin.describeCluster().clusterId().get(ANSWER_SECONDS, TimeUnit.SECONDS);
         }
         try (var consumer =
-                new KafkaConsumer<>(profile.kafkaClient(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                RoutedClients.consumer(ClientSettings.consumer(StateTopicConfig.of(profile.kafkaClient())))) {
             consumer.listTopics();
         }
     }

@@ -66,7 +66,7 @@ class ReauthenticationIT {
                         Map.of(
                                 "bootstrap.servers",
                                 broker,
-                                // The client that copies records comes through the link, and nobody else.
+                                // Only the daemon's clients come through the link.
                                 "address.map",
                                 broker + "=127.0.0.1:" + link.address().getPort(),
                                 "security.protocol",

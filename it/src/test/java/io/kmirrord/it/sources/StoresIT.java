@@ -2,9 +2,12 @@
 package io.kmirrord.it.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.fault.ClosedPort;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.IssuedCertificate;
@@ -18,12 +21,16 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A source that asks for client certificates: profiles name them, and the trusted authority, in files of each type. */
@@ -79,22 +86,64 @@ class StoresIT {
                 .hasMessageNotContaining("not it");
     }
 
-    /** Writes the entries of a PKCS12 store to one of another type, whose name says which. */
+    @ParameterizedTest
+    @CsvSource({"PKCS12, password", "PKCS12, password.file", "JKS, password"})
+    void storesWithAnEmptyPassword(String type, String key) throws Exception {
+        Map<String, String> keys =
+                keys(converted(authority.trustStore(), type, ""), converted(own.keyStore(), type, ""));
+        for (String store : List.of("ssl.truststore.", "ssl.keystore.")) {
+            keys.remove(store + "password.file");
+            keys.put(store + key, key.endsWith(".file") ? clients.file("empty", "") : "");
+        }
+        clients.requireLetIn(clients.profile("empty-" + type + key, keys));
+    }
+
+    @Test
+    void theAddressMapKeepsTheAdvertisedNameForTheCertificate() throws Exception {
+        Map<String, String> keys = keys(authority.trustPem(), own.pem());
+        String broker = listeners.address(Listener.MUTUAL);
+        try (ClosedPort closed = new ClosedPort()) {
+            String certified = "localhost:" + closed.port();
+            String other = "127.0.0.2:" + closed.port();
+            keys.put("address.map", certified + "=" + broker + "," + other + "=" + broker);
+            keys.put("bootstrap.servers", certified);
+            clients.requireLetIn(clients.profile("mapped", keys));
+
+            keys.put("bootstrap.servers", other);
+            try (Admin admin =
+                    RoutedClients.admin(clients.profile("misnamed", keys).kafkaClient())) {
+                assertThatThrownBy(() -> admin.describeCluster().clusterId().get())
+                        .hasCauseInstanceOf(SslAuthenticationException.class)
+                        .hasStackTraceContaining("127.0.0.2");
+            }
+        }
+    }
+
     private static Path converted(Path store, String type) throws GeneralSecurityException, IOException {
+        return converted(store, type, CertificateAuthority.PASSWORD);
+    }
+
+    /** Writes the entries of a PKCS12 store to one of another type, whose name says which. */
+    private static Path converted(Path store, String type, String newPassword)
+            throws GeneralSecurityException, IOException {
         char[] password = CertificateAuthority.PASSWORD.toCharArray();
         KeyStore from = KeyStore.getInstance(store.toFile(), password);
         KeyStore to = KeyStore.getInstance(type);
         to.load(null, null);
         for (String alias : Collections.list(from.aliases())) {
             if (from.isKeyEntry(alias)) {
-                to.setKeyEntry(alias, from.getKey(alias, password), password, from.getCertificateChain(alias));
+                to.setKeyEntry(
+                        alias,
+                        from.getKey(alias, password),
+                        newPassword.toCharArray(),
+                        from.getCertificateChain(alias));
             } else {
                 to.setCertificateEntry(alias, from.getCertificate(alias));
             }
         }
         Path file = store.resolveSibling(store.getFileName() + (type.equals("JKS") ? ".jks" : ".p12"));
         try (var out = Files.newOutputStream(file)) {
-            to.store(out, password);
+            to.store(out, newPassword.toCharArray());
         }
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }

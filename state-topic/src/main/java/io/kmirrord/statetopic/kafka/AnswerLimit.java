@@ -2,6 +2,7 @@
 package io.kmirrord.statetopic.kafka;
 
 import java.lang.reflect.Field;
+import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.slf4j.Logger;
@@ -34,12 +35,14 @@ public final class AnswerLimit {
         return consumer;
     }
 
+    static NetworkClient of(NetworkClient network) {
+        set(network, SELECTOR);
+        return network;
+    }
+
     private static void set(Object client, String... path) {
         try {
-            Object holder = client;
-            for (String name : path) {
-                holder = field(holder, name).get(holder);
-            }
+            Object holder = member(client, path);
             field(holder, LIMIT).setInt(holder, BYTES);
         } catch (ReflectiveOperationException | RuntimeException e) {
             LOG.warn(
@@ -49,7 +52,15 @@ public final class AnswerLimit {
         }
     }
 
-    private static Field field(Object holder, String name) throws NoSuchFieldException {
+    static Object member(Object client, String... path) throws ReflectiveOperationException {
+        Object holder = client;
+        for (String name : path) {
+            holder = field(holder, name).get(holder);
+        }
+        return holder;
+    }
+
+    static Field field(Object holder, String name) throws NoSuchFieldException {
         Field field = holder.getClass().getDeclaredField(name);
         field.setAccessible(true);
         return field;

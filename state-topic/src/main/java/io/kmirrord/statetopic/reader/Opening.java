@@ -9,12 +9,13 @@ import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
-import io.kmirrord.statetopic.kafka.AnswerLimit;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.ConnectionCheck;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.RoutedClients;
+import io.kmirrord.statetopic.kafka.Routes;
 import io.kmirrord.statetopic.kafka.Threads;
 import io.kmirrord.statetopic.kafka.Topics;
 import io.kmirrord.statetopic.topic.PreparedTopic;
@@ -30,7 +31,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -76,7 +76,7 @@ public final class Opening {
     }
 
     private void run() {
-        try (Admin admin = AnswerLimit.of(Admin.create(ClientSettings.admin(config)))) {
+        try (Admin admin = RoutedClients.admin(ClientSettings.admin(config))) {
             serve(admin);
         } catch (RuntimeException e) {
             LOG.debug("Opening failed", e);
@@ -86,7 +86,9 @@ public final class Opening {
 
     /** Kafka's clients do not know why a listener that speaks another security protocol does not answer them. */
     private StateTopicException explained(StateTopicException failure) {
-        if (failure.reason() == Reason.UNREACHABLE) {
+        // The probe would bypass an address map.
+        if (failure.reason() == Reason.UNREACHABLE
+                && Routes.in(config.clientProperties()).isEmpty()) {
             try {
                 LOG.debug("No address answers: {}", ConnectionCheck.explain(config));
             } catch (StateTopicException found) {
@@ -104,8 +106,8 @@ public final class Opening {
         boolean brief = use == Use.BRIEF || use == Use.READABLE;
         RecordIntake intake = new RecordIntake();
         HealthRules judge = new HealthRules(config.stateTopic(), topic.id(), starts, PATIENCE_MS);
-        try (LogReader reader = new LogReader(AnswerLimit.of(new KafkaConsumer<byte[], byte[]>(
-                brief ? ClientSettings.briefConsumer(config) : ClientSettings.consumer(config))))) {
+        try (LogReader reader = new LogReader(RoutedClients.consumer(
+                brief ? ClientSettings.briefConsumer(config) : ClientSettings.consumer(config)))) {
             reader.begin(config.stateTopic(), starts);
             Optional<HangingTransactions> transactions = config.isOfDaemon()
                     ? Optional.of(new HangingTransactions(

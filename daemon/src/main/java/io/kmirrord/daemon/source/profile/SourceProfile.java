@@ -6,6 +6,8 @@ import io.kmirrord.protocol.ChannelSecurity;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statetopic.kafka.Routes;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +18,7 @@ import org.apache.kafka.clients.CommonClientConfigs;
  * Address, credentials and limits of a source. Immutable.
  *
  * @param bootstrap brokers to begin with; not empty
- * @param addresses where advertised addresses are reached from here; the daemon's own client follows it, Kafka's clients
- *     know none
+ * @param addresses where advertised addresses are reached from here
  * @param security {@code security.protocol}, {@code ssl.*} and {@code sasl.*} as Kafka's clients take them; never printed
  * @param login the same for the daemon's own clients, shared by all of them: a refused login is not repeated by each
  * @param policy what may be taken
@@ -73,7 +74,7 @@ public record SourceProfile(
         return new SourceProfile(bootstrap, addresses, security, login, renamed, digest, stateTopic);
     }
 
-    /** Returns the properties of Kafka's own clients. */
+    /** Returns the properties of Kafka's own clients, which follow the address map if {@code RoutedClients} creates them. */
     public Map<String, Object> kafkaClient() {
         Map<String, Object> all = new HashMap<>(security);
         all.put(
@@ -83,7 +84,16 @@ public record SourceProfile(
             all.put(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, RECONNECT_MS);
             all.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, RECONNECT_MAX_MS);
         }
+        Map<InetSocketAddress, InetSocketAddress> routes = new HashMap<>();
+        addresses
+                .reachable()
+                .forEach((advertised, reachable) -> routes.put(unresolved(advertised), unresolved(reachable)));
+        all.putAll(Routes.properties(routes));
         return all;
+    }
+
+    private static InetSocketAddress unresolved(Endpoint endpoint) {
+        return InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port());
     }
 
     /** Names the security settings and never prints their values. */

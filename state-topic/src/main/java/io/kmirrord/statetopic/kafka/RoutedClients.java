@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statetopic.kafka;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.ApiVersions;
+import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.HostResolver;
+import org.apache.kafka.clients.KafkaClient;
+import org.apache.kafka.clients.Metadata;
+import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.KafkaAdminClient;
+import org.apache.kafka.clients.admin.internals.AdminMetadataManager;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.Selectable;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.LogContext;
+
+/**
+ * Creates Kafka's clients with an {@link AnswerLimit} and the {@link Routes} in their properties. Kafka has no setting for that,
+ * and its host resolver cannot change a port, so the selector is wrapped before any thread uses it. This depends on private
+ * members of the bundled kafka-clients; if they change, creation fails rather than connect elsewhere. Stateless.
+ */
+public final class RoutedClients {
+    /** The lookup is left to the selector, which knows the port. An advertised name need not resolve on this host. */
+    private static final HostResolver NAME_ONLY =
+            host -> new InetAddress[] {InetAddress.getByAddress(host, new byte[4])};
+
+    /** The Admin client times its calls out itself. */
+    private static final int NETWORK_TIMEOUT_MS = 3_600_000;
+
+    private RoutedClients() {}
+
+    /**
+     * Creates an Admin client.
+     *
+     * @throws KafkaException if the properties cannot be used
+     */
+    public static Admin admin(Map<String, Object> properties) {
+        return Routes.in(properties)
+                .map(routes -> admin(new AdminClientConfig(properties), bootstrap(properties), routes))
+                .orElseGet(() -> AnswerLimit.of(Admin.create(properties)));
+    }
+
+    /** {@link Admin#create} starts a thread that connects immediately, so the network client is built first. */
+    private static Admin admin(AdminClientConfig config, List<InetSocketAddress> bootstrap, Routes routes) {
+        String id = config.getString(AdminClientConfig.CLIENT_ID_CONFIG);
+        LogContext log = new LogContext("[AdminClient clientId=" + id + "] ");
+        AdminMetadataManager metadata = new AdminMetadataManager(
+                log,
+                config.getLong(AdminClientConfig.RETRY_BACKOFF_MS_CONFIG),
+                config.getLong(AdminClientConfig.METADATA_MAX_AGE_CONFIG),
+                false);
+        metadata.update(Cluster.bootstrap(bootstrap), Time.SYSTEM.milliseconds());
+        // These metrics have neither a reporter nor a thread to close.
+        NetworkClient network = ClientUtils.createNetworkClient(
+                config,
+                List.of(),
+                id,
+                new Metrics(),
+                "admin-client",
+                log,
+                new ApiVersions(),
+                Time.SYSTEM,
+                1,
+                NETWORK_TIMEOUT_MS,
+                null,
+                metadata.updater(),
+                NAME_ONLY,
+                null,
+                null);
+        try {
+            route(AnswerLimit.of(network), routes);
+            Method create = KafkaAdminClient.class.getDeclaredMethod(
+                    "createInternal",
+                    AdminClientConfig.class,
+                    AdminMetadataManager.class,
+                    KafkaClient.class,
+                    Time.class);
+            create.setAccessible(true);
+            return (Admin) create.invoke(null, config, metadata, network, Time.SYSTEM);
+        } catch (ReflectiveOperationException e) {
+            network.close();
+            throw unrouted(e);
+        }
+    }
+
+    /**
+     * Creates a consumer of the classic protocol, which connects only when it is called.
+     *
+     * @throws KafkaException if the properties cannot be used
+     */
+    public static KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> properties) {
+        Optional<Routes> routes = Routes.in(properties);
+        if (routes.isEmpty()) {
+            return AnswerLimit.of(new KafkaConsumer<byte[], byte[]>(properties));
+        }
+        // The constructor requires an address that resolves. It is replaced before the first connection.
+        Map<String, Object> resolvable = new HashMap<>(properties);
+        resolvable.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "127.0.0.1:0");
+        KafkaConsumer<byte[], byte[]> consumer = AnswerLimit.of(new KafkaConsumer<byte[], byte[]>(resolvable));
+        try {
+            Object network = AnswerLimit.member(consumer, "delegate", "client", "client");
+            Object states = AnswerLimit.member(network, "connectionStates");
+            AnswerLimit.field(states, "hostResolver").set(states, NAME_ONLY);
+            route(network, routes.get());
+            ((Metadata) AnswerLimit.member(consumer, "delegate", "metadata")).bootstrap(bootstrap(properties));
+            return consumer;
+        } catch (ReflectiveOperationException e) {
+            consumer.close();
+            throw unrouted(e);
+        }
+    }
+
+    private static void route(Object network, Routes routes) throws ReflectiveOperationException {
+        Field selector = AnswerLimit.field(network, "selector");
+        selector.set(network, new RoutedSelector((Selectable) selector.get(network), routes));
+    }
+
+    private static List<InetSocketAddress> bootstrap(Map<String, Object> properties) {
+        return Stream.of(String.valueOf(properties.get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG))
+                        .split(",", -1))
+                .map(one -> InetSocketAddress.createUnresolved(Utils.getHost(one), Utils.getPort(one)))
+                .toList();
+    }
+
+    private static KafkaException unrouted(ReflectiveOperationException cause) {
+        return new KafkaException(
+                "cannot apply the address map: " + Problems.text(Objects.requireNonNullElse(cause.getCause(), cause))
+                        + ". Run the daemon with the kafka-clients jar of its package",
+                cause);
+    }
+}
