@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
@@ -43,6 +44,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
@@ -159,6 +161,11 @@ public final class Journal {
         String remedy = reason instanceof AuthorizationException
                 ? "; grant CREATE, READ, WRITE and DELETE on the topic to the daemons' principal"
                 : "";
+        if (reason instanceof PolicyViolationException && what.equals("created")) {
+            remedy =
+                    "; exempt it from the policy, or create it with one partition and the accepted values that are nearest to "
+                            + new TreeMap<>(CONFIGS);
+        }
         return new NoAnswerException(
                 "topic " + partition.topic() + " cannot be " + what + ": " + Problems.text(reason) + remedy, reason);
     }

@@ -54,8 +54,11 @@ public final class AclComparison {
         }
         for (AclBinding acl : AclTexts.sorted(inScope(compared, compared.here(), compared.source()))) {
             boolean removed = round.plan().removed().contains(acl);
-            found.add(onlyHere(
-                    acl, removed ? remove : "created on the destination; the sync never removes it", !removed));
+            if (removed || round.plan().vanished().containsKey(acl)) {
+                found.add(onlyHere(acl, removed ? remove : "vanished on the source; kept by on.source.shrink", false));
+            } else {
+                found.add(onlyHere(acl, "created on the destination; the sync never removes it", true));
+            }
         }
         return Part.of(found);
     }

@@ -99,9 +99,11 @@ final class TrackedOffsets {
     /** The source has an offset in each of the partitions. {@code logEnd} is -1 if it is unknown. */
     void foundOnSource(long logEnd) {
         vanishedMs = 0;
-        if (logEnd >= 0) {
-            // A source that has offsets but no such log stores them elsewhere, and its log proves nothing.
-            sourceLogEnd = logEnd == 0 ? -1 : logEnd;
+        if (logEnd > 0) {
+            sourceLogEnd = logEnd;
+        } else if (logEnd == 0 && sourceLogEnd == 0) {
+            // A source that has offsets but never had such a log stores them elsewhere, and its log proves nothing.
+            sourceLogEnd = -1;
         }
     }
 

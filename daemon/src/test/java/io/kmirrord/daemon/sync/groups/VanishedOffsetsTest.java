@@ -110,7 +110,17 @@ final class VanishedOffsetsTest {
     }
 
     @Test
+    void aCoordinatorThatStillServesOffsetsOfTheDeletedTopicHidesNothing() {
+        site.source.offsetsLog(OffsetsLog.ABSENT);
+        vanished();
+        site.source.delete("a");
+
+        assertThat(vanished()).containsExactly("a");
+    }
+
+    @Test
     void aSourceThatNeverHadTheTopicCanDeleteGroups() {
+        changeCoordinator();
         site.source.offsetsLog(OffsetsLog.ABSENT);
         vanished();
         site.source.delete("a");
