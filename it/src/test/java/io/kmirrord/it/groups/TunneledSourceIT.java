@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.daemon.source.AdminSource;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
+import io.kmirrord.daemon.source.profile.SourceProfile;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
@@ -13,16 +14,22 @@ import io.kmirrord.it.fixture.Mirrors;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.PluginJar;
 import io.kmirrord.it.fixture.Records;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.fault.FaultLink;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -32,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A source whose advertised address leads to the destination unless the address map is applied, as when two networks use the same
+ * A source whose bootstrap address leads to the destination unless the address map is applied, as when two networks use the same
  * names. The destination has a {@link SegmentPolicy}.
  */
 @Tag("sync")
@@ -114,16 +121,9 @@ final class TunneledSourceIT {
             daemon.kill();
             daemon.start();
 
-            assertThat(Poll.until(
-                            SOON,
-                            Duration.ofSeconds(2),
-                            () -> Console.at(fixture.destination(), "sync", "promoted")
-                                    .out()
-                                    .contains("vanished")))
-                    .as(fixture::daemonLogs)
-                    .isTrue();
-            assertThat(run(0, "promote promoted --yes --timeout 2m")).contains("billing");
-            run(0, "failover failed --yes --timeout 2m");
+            run(0, "sync failed --timeout 2m");
+            assertThat(run(0, "promote promoted --yes --timeout 2m -o json")).contains("billing", "OFFSETS_VANISHED");
+            assertThat(run(0, "failover failed --yes --timeout 2m -o json")).contains("OFFSETS_VANISHED");
             assertThat(destination.all("billing").values())
                     .extracting(OffsetAndMetadata::offset)
                     .containsExactly(7L, 7L);
@@ -173,5 +173,22 @@ final class TunneledSourceIT {
                 new NewTopic("strict", 50, (short) 1).configs(Map.of("cleanup.policy", "compact")));
 
         run(0, create);
+    }
+
+    @Test
+    void addressesFromMetadataAreMappedToo() throws Exception {
+        try (FaultLink link = FaultLink.open(new InetSocketAddress(
+                InetAddress.getLoopbackAddress(),
+                fixture.source().node(1).plan().port()))) {
+            String map = advertised + "=" + tunnel + "," + tunnel + "=127.0.0.1:"
+                    + link.address().getPort();
+            SourceProfile profile = SourceProfile.unlisted(
+                    MirrorSettings.parse(Map.of("source.bootstrap.servers", advertised, "source.address.map", map))
+                            .source());
+            try (Admin admin = RoutedClients.admin(profile.kafkaClient())) {
+                admin.describeCluster().clusterId().get();
+                assertThat(link.connections()).isNotEmpty();
+            }
+        }
     }
 }
