@@ -175,7 +175,7 @@ final class OtherVerbsTest {
         cluster.run("stop", "west", "--no-wait");
         var added = new RecordKey.AclSync("west", 1, "TOPIC", "LITERAL", "orders");
         var acls = List.of(new Acl("User:app", "*", "READ", "ALLOW"));
-        cluster.state.seed(new StateRecord(added, new RecordValue.AclSync(1, acls, 0)));
+        cluster.state.seed(new StateRecord(added, new RecordValue.AclSync(1, acls, 0, Map.of())));
         var run = cluster.run("delete", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(cluster.state.view().get(added))

@@ -216,7 +216,7 @@ class AttackIT {
         requireLogged("greedy/" + VICTIM, "SOURCE_TOPIC_NOT_ALLOWED");
         forge(
                 new RecordKey.AclSync("greedy", 1, "TOPIC", "LITERAL", SALARIES),
-                new RecordValue.AclSync(1, List.of(new Acl("User:ops", "*", "READ", "DENY")), 1));
+                new RecordValue.AclSync(1, List.of(new Acl("User:ops", "*", "READ", "DENY")), 1, Map.of()));
         // A round that begins after the claim has seen it.
         succeeds("sync", "greedy");
         assertThat(Poll.until(

@@ -365,21 +365,15 @@ public sealed interface RecordValue
     }
 
     /**
-     * ACLs of a resource pattern that the mirror added, and so may remove. Written when it changes: before one is added, after
-     * one was removed.
+     * The sorted ACLs of a resource pattern that the mirror added, and so may remove. Written before an addition, after a removal.
      *
      * @param revision counts, from 1
-     * @param acls in order
      * @param vanishedMs by principal, the wall clock since which the removal of its ACLs is delayed
      */
     record AclSync(long revision, List<Acl> acls, long atMs, Map<String, Long> vanishedMs) implements Revised {
         public AclSync {
             acls = List.copyOf(acls);
             vanishedMs = Map.copyOf(vanishedMs);
-        }
-
-        public AclSync(long revision, List<Acl> acls, long atMs) {
-            this(revision, acls, atMs, Map.of());
         }
     }
 

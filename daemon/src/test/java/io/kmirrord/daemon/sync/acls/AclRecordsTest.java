@@ -38,26 +38,28 @@ final class AclRecordsTest {
         assertThat(recorded)
                 .isEqualTo(Map.of(
                         KEY,
-                        new RecordValue.AclSync(1, List.of(new Acl("User:w", "*", "READ", "ALLOW"), OF_X), 9),
+                        new RecordValue.AclSync(1, List.of(new Acl("User:w", "*", "READ", "ALLOW"), OF_X), 9, Map.of()),
                         new RecordKey.AclSync("m", 3, "TRANSACTIONAL_ID", "LITERAL", "a"),
-                        new RecordValue.AclSync(1, List.of(new Acl("User:x", "*", "WRITE", "DENY")), 9)));
+                        new RecordValue.AclSync(1, List.of(new Acl("User:x", "*", "WRITE", "DENY")), 9, Map.of())));
         assertThat(AclRecords.acls(recorded)).containsExactlyInAnyOrder(acls);
         assertThat(changes(recorded, acls)).isEmpty();
     }
 
     @Test
     void aChangeIsTheNextRevisionAndTheLastOneGoes() {
-        Map<RecordKey.AclSync, RecordValue.AclSync> before = Map.of(KEY, new RecordValue.AclSync(4, List.of(OF_X), 1));
+        Map<RecordKey.AclSync, RecordValue.AclSync> before =
+                Map.of(KEY, new RecordValue.AclSync(4, List.of(OF_X), 1, Map.of()));
         assertThat(changes(before, read("a", "User:y")))
                 .containsExactly(new StateRecord(
-                        KEY, new RecordValue.AclSync(5, List.of(new Acl("User:y", "*", "READ", "ALLOW")), 9)));
+                        KEY,
+                        new RecordValue.AclSync(5, List.of(new Acl("User:y", "*", "READ", "ALLOW")), 9, Map.of())));
         assertThat(changes(before)).containsExactly(new StateRecord(KEY, null));
     }
 
     @Test
     void whatThisReleaseHasNoWordForIsNotOursToRemove() {
         RecordValue.AclSync strange =
-                new RecordValue.AclSync(1, List.of(new Acl("User:x", "*", "TELEPORT", "ALLOW"), OF_X), 1);
+                new RecordValue.AclSync(1, List.of(new Acl("User:x", "*", "TELEPORT", "ALLOW"), OF_X), 1, Map.of());
         assertThat(AclRecords.acls(Map.of(KEY, strange))).containsExactly(read("a", "User:x"));
         assertThat(AclRecords.acls(Map.of(new RecordKey.AclSync("m", 3, "QUEUE", "LITERAL", "a"), strange)))
                 .isEmpty();

@@ -298,8 +298,8 @@ final class AclSyncTest {
         round();
         source.take(A);
         RecordKey.AclSync key = new RecordKey.AclSync(OTHER, SINCE, "TOPIC", "LITERAL", "orders-a");
-        source.onRead(() ->
-                topic.put(key, new RecordValue.AclSync(1, List.of(new Acl("User:app", "*", "READ", "ALLOW")), 0)));
+        source.onRead(() -> topic.put(
+                key, new RecordValue.AclSync(1, List.of(new Acl("User:app", "*", "READ", "ALLOW")), 0, Map.of())));
         round();
         source.onRead(() -> {});
         round();
