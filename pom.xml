@@ -68,6 +68,9 @@
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <!-- Products of the shard "applications", which its tests resolve at run time. -->
+    <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
+    <jmx-exporter.version>1.0.1</jmx-exporter.version>
     <!-- The KDC of tests of Kerberos. -->
     <kerby.version>2.1.2</kerby.version>
 

@@ -70,7 +70,7 @@ public final class KafkaClassPath {
         return List.of(reload4j, kafka);
     }
 
-    private static synchronized List<Path> cached(String name, List<String> coordinates) {
+    static synchronized List<Path> cached(String name, List<String> coordinates) {
         var file = CacheDir.path().resolve(name + ".classpath");
         try {
             var key = "# " + String.join(" ", coordinates);

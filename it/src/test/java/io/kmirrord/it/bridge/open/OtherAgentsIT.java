@@ -2,12 +2,8 @@
 package io.kmirrord.it.bridge.open;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.it.bridge.ops.Batches;
-import io.kmirrord.it.bridge.ops.MirrorTopic;
 import io.kmirrord.it.fixture.BridgeCluster;
-import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.junit.Clusters;
@@ -16,19 +12,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,7 +73,7 @@ final class OtherAgentsIT {
         }
         BridgeCluster bridges = BridgeCluster.start(CLUSTERS, order, builder);
         assertThat(Files.readString(bridges.kafka().node(NODE).logFile())).contains("the other agent transforms");
-        assertMirrors(bridges);
+        WorkingBridge.require(bridges);
     }
 
     @Test
@@ -93,37 +82,8 @@ final class OtherAgentsIT {
                 Jdks.find(25).orElseGet(() -> Assumptions.abort("No JDK 25 found: install one and set JAVA_HOME_25"));
         BridgeCluster bridges = BridgeCluster.start(
                 CLUSTERS, "jdk25", KafkaCluster.builder().version("4.4.0").javaHome(jdk));
-        assertMirrors(bridges);
+        WorkingBridge.require(bridges);
         assertThat(bridges.kafka().node(NODE).logFile()).content().doesNotContain("io.kmirrord.bridge.shaded");
-    }
-
-    /** The fence, the operations and a stop work, and clients go on with an open topic. */
-    private static void assertMirrors(BridgeCluster bridges) throws Exception {
-        assertThat(bridges.client(NODE).hello().get(30, TimeUnit.SECONDS).linkProblems())
-                .isEmpty();
-        assertThat(bridges.client(NODE).hello().get(30, TimeUnit.SECONDS).fenceInstalled())
-                .isTrue();
-        MirrorTopic topic = MirrorTopic.create(bridges, "orders", 1, Map.of());
-        topic.begin();
-        topic.append(0, Batches.plain(0, 3, 1, "x"));
-        try (Admin admin = bridges.kafka().admin();
-                Producer<String, String> producer =
-                        Clients.idempotent(bridges.kafka().bootstrapServers())) {
-            admin.createTopics(List.of(new NewTopic("local", 1, (short) 1)))
-                    .all()
-                    .get(30, TimeUnit.SECONDS);
-            assertThat(Clients.send(producer, "local", 0, "mine")).isZero();
-            assertThatThrownBy(() -> Clients.send(producer, "orders", 0, "refused"))
-                    .isInstanceOf(PolicyViolationException.class);
-            bridges.kafka().node(NODE).kill();
-            bridges.kafka().node(NODE).start();
-            topic.awaitLeader();
-            assertThat(topic.leaderState().epochs())
-                    .as("Empty leader epoch: no entry of its own")
-                    .hasSize(1);
-            long mark = Steps.stop(bridges, topic);
-            assertThat(Clients.send(producer, "orders", 0, "open")).isEqualTo(mark + 1);
-        }
     }
 
     private static Path otherAgent(Path dir) throws IOException {

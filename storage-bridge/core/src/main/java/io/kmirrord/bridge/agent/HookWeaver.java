@@ -13,6 +13,7 @@ import net.bytebuddy.asm.AsmVisitorWrapper;
 import net.bytebuddy.description.method.MethodDescription;
 import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.DynamicType;
+import net.bytebuddy.dynamic.scaffold.MethodGraph;
 import net.bytebuddy.dynamic.scaffold.TypeValidation;
 import net.bytebuddy.matcher.ElementMatcher;
 import net.bytebuddy.utility.JavaModule;
@@ -30,7 +31,10 @@ final class HookWeaver {
         System.setProperty(ByteBuddy.class.getPackageName() + ".safe", "true");
         String[] classNames =
                 points.stream().map(HookPoint::className).distinct().toArray(String[]::new);
-        new AgentBuilder.Default(new ByteBuddy().with(TypeValidation.DISABLED))
+        // An earlier agent can add interfaces that have no class file, so no supertype may be resolved.
+        ByteBuddy byteBuddy =
+                new ByteBuddy().with(TypeValidation.DISABLED).with(MethodGraph.Compiler.ForDeclaredMethods.INSTANCE);
+        new AgentBuilder.Default(byteBuddy)
                 .disableClassFormatChanges()
                 .with(AgentBuilder.RedefinitionStrategy.RETRANSFORMATION)
                 .with(new Refusals(installation))

@@ -40,4 +40,17 @@ final class Installation {
         problems.addAll(weaveProblems);
         return List.copyOf(problems);
     }
+
+    /** Returns the cause of the {@link #problems} and its remedy, for the operator. */
+    String explanation() {
+        String details = String.join("; ", problems());
+        if (!report.problems().isEmpty()) {
+            return "broker " + report.brokerVersion() + " is not supported by bridge " + BridgeVersion.CURRENT
+                    + "; install a bridge that supports it (check with: java -jar storage-bridge.jar check LIBS_DIR)."
+                    + " Missing: " + details;
+        }
+        return "bridge " + BridgeVersion.CURRENT + " supports broker " + report.brokerVersion()
+                + " but cannot install its hooks, possibly because of another Java agent; put the bridge's -javaagent"
+                + " option first or remove the other agent, then restart the node. Errors: " + details;
+    }
 }

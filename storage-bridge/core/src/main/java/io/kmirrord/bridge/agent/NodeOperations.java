@@ -61,13 +61,8 @@ final class NodeOperations implements BridgeOperations {
     }
 
     private KafkaOperations linkedOrRefuse() throws BridgeException {
-        List<String> problems = installation.problems();
-        if (linked == null || !problems.isEmpty()) {
-            throw new BridgeException(
-                    ErrorCode.UNSUPPORTED_BROKER,
-                    "broker " + installation.report().brokerVersion() + " is not supported by bridge "
-                            + BridgeVersion.CURRENT + "; install a bridge that supports it (check with: java -jar "
-                            + "storage-bridge.jar check LIBS_DIR). Missing: " + String.join("; ", problems));
+        if (linked == null || !installation.problems().isEmpty()) {
+            throw new BridgeException(ErrorCode.UNSUPPORTED_BROKER, installation.explanation());
         }
         return linked;
     }

@@ -73,7 +73,7 @@ final class StartGuard {
                             + fenced.size()
                             + " topic(s) that are fenced, closed by a switchover or under an RPO limit, including "
                             + fenced.stream().limit(MOST_NAMED).toList()
-                            + ". Roll Kafka back or install a bridge that supports it. To start without fences, set "
+                            + ". The bridge's earlier error in the broker's log gives the cause and the remedy. To start without fences, set "
                             + OperationSettings.FENCES_REQUIRED + "=false in the bridge's settings");
         }
     }

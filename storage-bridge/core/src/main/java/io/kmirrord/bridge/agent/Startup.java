@@ -32,13 +32,11 @@ final class Startup {
         } else {
             HookWeaver.install(instrumentation, List.of(HookPoint.SHARED_SERVER), installation);
         }
-        List<String> problems = installation.problems();
-        if (problems.isEmpty()) {
+        if (installation.problems().isEmpty()) {
             startLinked(argument, installation);
         } else {
-            BridgeLog.LOG.error("broker " + report.brokerVersion()
-                    + " is not supported by this bridge: it enforces no fences and rejects every operation."
-                    + " Install a bridge that supports it. Missing: " + String.join("; ", problems));
+            BridgeLog.LOG.error(
+                    "the storage bridge enforces no fences and rejects every operation: " + installation.explanation());
             Hooks.install(sharedServer -> startUnsupported(argument, installation, sharedServer));
         }
     }

@@ -35,6 +35,17 @@ final class RefusedHooksTest {
     }
 
     @Test
+    void onlyAMissingMemberIsBlamedOnTheKafkaVersion() {
+        installation.failed("kafka.cluster.Partition", new IllegalStateException(CHANGED));
+        Installation unlinked = new Installation(new LinkReport("4.9.0", null, 0, List.of("no adapter")));
+
+        assertThat(installation.explanation())
+                .contains("another Java agent", "kafka.cluster.Partition", CHANGED)
+                .doesNotContain("not supported");
+        assertThat(unlinked.explanation()).contains("broker 4.9.0 is not supported", "no adapter");
+    }
+
+    @Test
     void theStartGoesOnWithTheNamesOfWhatIsMissing() {
         Startup.loadHookedClasses(refusing(), RefusedHooksTest.class.getClassLoader(), installation);
         assertThat(installation.problems())
