@@ -19,7 +19,19 @@ public final class ApplicationJars {
         return agent("jmx-exporter", "io.prometheus.jmx:jmx_prometheus_javaagent");
     }
 
+    /** Returns Flink with its Kafka connector, logging to standard error. */
+    public static List<Path> flink() {
+        return KafkaClassPath.cached(
+                "flink",
+                List.of(
+                        "org.slf4j:slf4j-simple:" + Versions.property("slf4j-reload4j"),
+                        "org.apache.flink:flink-clients:" + Versions.property("flink"),
+                        "org.apache.flink:flink-connector-base:" + Versions.property("flink"),
+                        "org.apache.flink:flink-connector-kafka:" + Versions.property("flink-kafka")));
+    }
+
     private static Path agent(String name, String artifact) {
-        return KafkaClassPath.cached(name, List.of(artifact + ":" + Versions.property(name))).get(0);
+        return KafkaClassPath.cached(name, List.of(artifact + ":" + Versions.property(name)))
+                .get(0);
     }
 }

@@ -31,6 +31,21 @@ final class ClientAdvice {
         }
     }
 
+    /** Before {@code TransactionCoordinator.handleEndTransaction}. */
+    static final class EndTransaction {
+        private EndTransaction() {}
+
+        // Assigning the parameter replaces the broker's callback.
+        @Advice.OnMethodEnter(suppress = Throwable.class)
+        @SuppressWarnings("UnusedVariable")
+        static void enter(
+                @Advice.Argument(1) long producerId,
+                @Advice.Argument(3) Object result,
+                @Advice.Argument(value = 5, readOnly = false, typing = Assigner.Typing.DYNAMIC) Object callback) {
+            callback = Hooks.beforeEndTransaction(producerId, result, callback);
+        }
+    }
+
     /** After {@code GroupCoordinatorService.consumerGroupHeartbeat}. */
     static final class ConsumerHeartbeat {
         private ConsumerHeartbeat() {}

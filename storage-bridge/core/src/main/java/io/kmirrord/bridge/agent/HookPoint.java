@@ -89,6 +89,11 @@ record HookPoint(String className, DeclaredMember member, Class<?> advice) {
                     "\\(Ljava/lang/String;JSL(java/util|scala/collection)/Set;Lscala/Function1;.*\\)V",
                     ClientAdvice.AddPartitions.class),
             of(
+                    TRANSACTIONS,
+                    "handleEndTransaction",
+                    "\\(Ljava/lang/String;JSL[^;]*/TransactionResult;L[^;]*;Lscala/Function3;.*\\)V",
+                    ClientAdvice.EndTransaction.class),
+            of(
                     "kafka.server.KafkaApis",
                     "handle",
                     "\\(L[^;]*Request;Lorg/apache/kafka/server/common/RequestLocal;\\)V",

@@ -68,6 +68,16 @@ public final class Hooks {
         }
     }
 
+    /** Returns the callback for the coordinator's response. */
+    public static Object beforeEndTransaction(long producerId, Object result, Object callback) {
+        try {
+            return target.beforeEndTransaction(producerId, result, callback);
+        } catch (Throwable t) {
+            failed("handleEndTransaction", t);
+            return callback;
+        }
+    }
+
     /** Returns the future to respond with. */
     public static Object consumerHeartbeat(Object request, Object response) {
         try {

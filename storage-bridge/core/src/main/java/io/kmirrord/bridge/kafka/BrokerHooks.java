@@ -24,6 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.TransactionResult;
 import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.Function1;
+import scala.Function3;
 import scala.Option;
 import scala.runtime.BoxedUnit;
 
@@ -53,6 +55,7 @@ public final class BrokerHooks implements HookTarget {
     private final Gate gate;
     private final ProduceHook produce;
     private final MovedClients moved;
+    private final MovedCommits commits;
 
     /**
      * Makes the hooks.
@@ -72,6 +75,7 @@ public final class BrokerHooks implements HookTarget {
         this.produce = new ProduceHook(
                 node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()), rejected);
         this.moved = new MovedClients(node.fences(), node.line().clients(), node::movable);
+        this.commits = new MovedCommits(node.fences());
     }
 
     @Override
@@ -100,6 +104,13 @@ public final class BrokerHooks implements HookTarget {
     @SuppressWarnings("unchecked") // the type that handleAddPartitionsToTransaction declares
     public boolean delaysTransaction(String transactionalId, Object partitions, Object callback) {
         return node.transactions().delays(transactionalId, partitions, (Function1<Errors, BoxedUnit>) callback);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the type that handleEndTransaction declares
+    public Object beforeEndTransaction(long producerId, Object result, Object callback) {
+        return commits.responder(
+                producerId, (TransactionResult) result, (Function3<Errors, Object, Object, BoxedUnit>) callback);
     }
 
     @Override

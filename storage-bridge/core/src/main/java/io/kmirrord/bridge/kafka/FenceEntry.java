@@ -18,6 +18,11 @@ record FenceEntry(String text, @Nullable Fence fence) {
         return fence == null ? Phase.MIRRORING : fence.phaseOf(partition);
     }
 
+    boolean isAnyOpen() {
+        return fence != null
+                && (fence.phase() == Phase.STOPPED || fence.exceptions().containsValue(Phase.STOPPED));
+    }
+
     boolean isOpen(int partition) {
         return phaseOf(partition) == Phase.STOPPED;
     }

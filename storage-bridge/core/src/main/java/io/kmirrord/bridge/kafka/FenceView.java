@@ -87,6 +87,12 @@ public final class FenceView {
         return !table.entries().isEmpty();
     }
 
+    /** Returns whether a stop has opened a partition of an existing topic. Takes linear time in the number of fences. */
+    boolean anyOpened() {
+        return table.entries().entrySet().stream()
+                .anyMatch(one -> one.getValue().isAnyOpen() && topics.getTopic(one.getKey()) != null);
+    }
+
     /** Returns the holds of all switchovers, released ones included. */
     public Map<Uuid, Hold> holds() {
         return holds.holds();

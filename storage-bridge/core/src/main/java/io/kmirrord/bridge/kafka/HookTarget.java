@@ -31,6 +31,16 @@ public interface HookTarget {
     }
 
     /**
+     * Before the coordinator commits or aborts a client's transaction; returns the callback for its response.
+     *
+     * @param result the TransactionResult
+     * @param callback scala Function3 that takes the error, the producer id and the epoch
+     */
+    default Object beforeEndTransaction(long producerId, Object result, Object callback) {
+        return callback;
+    }
+
+    /**
      * Before the broker handles any request, on a request thread.
      *
      * @param apis the KafkaApis
