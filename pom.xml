@@ -71,6 +71,7 @@
     <!-- Products of the shard "applications", which its tests resolve at run time. -->
     <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
     <jmx-exporter.version>1.0.1</jmx-exporter.version>
+    <debezium.version>3.7.1.Final</debezium.version>
     <flink.version>2.2.1</flink.version>
     <flink-kafka.version>5.0.0-2.2</flink-kafka.version>
     <!-- The KDC of tests of Kerberos. -->

@@ -136,8 +136,15 @@ public sealed interface Effect {
         }
     }
 
-    /** The mark, acknowledged when HW is above it. Answer: {@link Event.MarkPut}. */
-    record PutMark(EffectId id) implements Effect {}
+    /**
+     * The mark, acknowledged when HW is above it. Answer: {@link Event.MarkPut}, with LMO - 1 if the mark was omitted.
+     *
+     * @param lmo the mark may be omitted if every in-sync replica ends at this offset (decision 0015); 0 if it must be written
+     */
+    record PutMark(EffectId id, long lmo) implements Effect {}
+
+    /** Checks whether an open partition has a mark. Answer: {@link Event.MarkPut}, with LMO - 1 if it has none, else with -1. */
+    record FindMark(EffectId id, long lmo) implements Effect {}
 
     /** Phase STOPPED of the partition in the fence. Answer: {@link Event.PartitionOpened}. */
     record OpenPartition(EffectId id, int stopEpoch) implements Effect {}

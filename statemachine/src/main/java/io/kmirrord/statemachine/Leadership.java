@@ -99,7 +99,7 @@ final class Leadership {
         Led ending = led instanceof PartitionState.Failed failed ? failed.previous() : led;
         if (open && ending instanceof Stopping stopping && stopping.position() != null) {
             Position position = stopping.position();
-            return Entry.stopped(stopping.with(led.core()), position, now, "found open: the stop had ended");
+            return StoppingSteps.opened(stopping.with(led.core()), position, now, "found open: the stop had ended");
         }
         // A stop of an open partition changes nothing in the log. It only records LME and LMO.
         boolean stops = desired.state() == Desired.STOPPED && desired.generation() == fence.generation();

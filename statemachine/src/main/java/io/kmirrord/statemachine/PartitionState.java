@@ -173,7 +173,7 @@ public sealed interface PartitionState {
      *
      * @param position LME and LMO, null until step 3; once recorded never changed in this generation
      * @param stopEpoch E, -1 until the fence was answered with it
-     * @param mark offset of the mark, -1 until step 6
+     * @param mark as {@link Recorded#mark}, -1 until step 6
      * @param describedEnd in SALVAGING, the log end offset up to which all batches are known to be mirrored; else -1
      */
     record Stopping(
@@ -181,6 +181,10 @@ public sealed interface PartitionState {
             implements Led {
         public Stopping(Core core, StoppingStep step, @Nullable Position position, int stopEpoch, long mark) {
             this(core, step, position, stopEpoch, mark, -1);
+        }
+
+        Stopping withMark(long offset) {
+            return new Stopping(core, step, position, stopEpoch, offset);
         }
 
         @Override

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param sourceLeaderEpoch of EPOCH_FENCING, else -1
  * @param position LME and LMO, from STOPPING on
  * @param stopEpoch E, -1 if not known
- * @param mark offset of the mark, -1 if there is none
+ * @param mark offset of the mark; LMO - 1 if it was omitted, because every release expects client writes from the next offset; -1 if
+ *     this stop has recorded neither
  * @param failure of FAILED
  * @param attempt of FAILED, else 0
  * @param nextRetryMs of FAILED, else -1
@@ -55,9 +56,24 @@ public record Recorded(
      * Returns whether the other cluster had replicated this stop when it stopped at the given LME and LMO. Leader epochs order the
      * stops of both clusters, which their clocks cannot. A log that has expired completely has no epoch, and its LMO decides: that
      * is also its log start offset, so a stop of a later mirror of that log would open above it.
+     *
+     * @param mirroredBelowEpoch the other stop's {@link #mirroredBelowEpoch}; it decides if this stop has left no batch to replicate
      */
-    public boolean isReplicatedBy(int lme, long lmo) {
+    public boolean isReplicatedBy(int lme, long lmo, int mirroredBelowEpoch) {
+        if (isUnmarked() && lmo == openedAt()) {
+            return mirroredBelowEpoch > stopEpoch;
+        }
         return lme >= stopEpoch || (lme < 0 && lmo > 0 && lmo >= openedAt());
+    }
+
+    /** Returns whether the stop omitted the mark (decision 0015). */
+    public boolean isUnmarked() {
+        return position != null && mark >= 0 && mark < position.lmo();
+    }
+
+    /** Returns the stop epoch if this generation has replicated, which puts it above its source's leader epoch; else -1. */
+    public int mirroredBelowEpoch() {
+        return memory.touch() == Touch.MIRRORED ? stopEpoch : -1;
     }
 
     /** The same of a log that is not known to be a copy: it is prepared first. */

@@ -16,11 +16,13 @@ public sealed interface SourcePosition {
      * @param lmo first offset that is not ours
      * @param contactMs when it last held all that we had, or began to read from us; 0 if not known
      * @param chosenStart where an operator let its copy begin, 0 if it is whole: we may hold records from before that
+     * @param mirroredBelowEpoch see {@link Recorded#mirroredBelowEpoch}
      */
-    record Known(int lme, long lmo, long contactMs, long chosenStart) implements SourcePosition {
+    record Known(int lme, long lmo, long contactMs, long chosenStart, int mirroredBelowEpoch)
+            implements SourcePosition {
         /** Creates the position of a copy that is whole. */
         public Known(int lme, long lmo, long contactMs) {
-            this(lme, lmo, contactMs, 0);
+            this(lme, lmo, contactMs, 0, -1);
         }
     }
 

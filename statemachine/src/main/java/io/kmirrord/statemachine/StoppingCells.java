@@ -20,7 +20,9 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
 
     private Step act(PartitionState.Stopping taken) {
         Rewind.Target target = taken.core().target();
-        boolean affected = target == null ? state.step().rewinds() : state.step() != StoppingStep.OPENING;
+        boolean affected = target == null
+                ? state.step().rewinds()
+                : state.step() != StoppingStep.OPENING && state.step() != StoppingStep.FINDING_MARK;
         if (affected && !Objects.equals(target, state.core().target())) {
             return Entry.stopping(taken, now, "the target of the stop changed");
         }
@@ -89,13 +91,15 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
 
     @Override
     public Step openAborted(Event.OpenAborted event) {
-        return state.step() == StoppingStep.ABORTING
-                ? StoppingSteps.next(state, StoppingStep.MARKING, "no transaction is open", Effect.PutMark::new)
-                : Step.reject(state, event);
+        return state.step() == StoppingStep.ABORTING ? StoppingSteps.marking(state) : Step.reject(state, event);
     }
 
     @Override
     public Step markPut(Event.MarkPut event) {
+        Position position = state.position();
+        if (state.step() == StoppingStep.FINDING_MARK && position != null) {
+            return Entry.stopped(state.withMark(event.offset()), position, now, "open");
+        }
         return state.step() == StoppingStep.MARKING
                 ? StoppingSteps.opening(state, event.offset(), now)
                 : Step.reject(state, event);
@@ -105,7 +109,7 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
     public Step partitionOpened(Event.PartitionOpened event) {
         Position position = state.position();
         return state.step() == StoppingStep.OPENING && position != null
-                ? Entry.stopped(state, position, now, "open")
+                ? StoppingSteps.opened(state, position, now, "open")
                 : Step.reject(state, event);
     }
 
@@ -113,8 +117,13 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
     public Step effectFailed(Event.EffectFailed event) {
         Failure failure = event.failure();
         Position position = state.position();
+        if (state.step() == StoppingStep.FINDING_MARK && position != null) {
+            // A mark that counts as a record costs a confirmation. The opposite mistake would truncate a record.
+            return Entry.stopped(
+                    state.withMark(position.lmo() - 1), position, now, "open; no mark is assumed: " + failure.detail());
+        }
         if (failure.code() == FailureCode.ALREADY_OPEN && position != null) {
-            return Entry.stopped(state, position, now, "another daemon had opened it");
+            return StoppingSteps.opened(state, position, now, "another daemon had opened it");
         }
         if ((failure.code() == FailureCode.UPLOADED_DATA && state.core().target() != null)
                 || (state.step() == StoppingStep.TRUNCATING && isPermanent(failure))) {

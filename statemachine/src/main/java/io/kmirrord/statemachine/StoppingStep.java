@@ -19,12 +19,14 @@ public enum StoppingStep {
     RAISING_EPOCH,
     /** Step 5: ABORT markers, and the COMMIT markers of a rewind, below HW. */
     ABORTING,
-    /** Step 6: the mark below HW. */
+    /** Step 6: the mark below HW, unless it is omitted. */
     MARKING,
     /** Of a rewind: everything else is done, and the partition stays fenced until {@link Rewind#open}. */
     AWAITING_OPEN,
     /** Step 7: the partition opens in the fence. */
-    OPENING;
+    OPENING,
+    /** The partition is open, and no record shows whether the log has a mark. */
+    FINDING_MARK;
 
     /** Returns whether the step belongs to the truncation of a rewind. */
     boolean rewinds() {

@@ -68,7 +68,8 @@ final class StoppingSteps {
         Rewind.Target target = state.core().target();
         List<Long> commits = target == null ? List.of() : target.commits();
         // A rewind can wait for a long time, in which a replica without the markers may have become the leader.
-        boolean marked = state.mark() >= 0
+        // Each leader decides on an omitted mark again.
+        boolean marked = state.mark() >= Math.max(0, position.lmo())
                 && target == null
                 && state.core().memory().cuts().rewind() == null;
         if (ownTransactions || marked) {
@@ -81,8 +82,22 @@ final class StoppingSteps {
                 : go(state, StoppingStep.ABORTING, now, reason, abort);
     }
 
+    static Step marking(Stopping state) {
+        Position position = state.position();
+        long lmo =
+                position != null && state.core().memory().touch() == Touch.MIRRORED ? Math.max(0, position.lmo()) : 0;
+        return next(state, StoppingStep.MARKING, "no transaction is open", id -> new Effect.PutMark(id, lmo));
+    }
+
+    /** Ends the stop of an open partition. A record without a mark's offset claims a mark at LMO, so that is checked first. */
+    static Step opened(Stopping state, Position position, Now now, String reason) {
+        return state.mark() < 0 && position.lmo() > 0
+                ? next(state, StoppingStep.FINDING_MARK, reason, id -> new Effect.FindMark(id, position.lmo()))
+                : Entry.stopped(state, position, now, reason);
+    }
+
     static Step opening(Stopping state, long mark, Now now) {
-        Stopping marked = new Stopping(state.core(), state.step(), state.position(), state.stopEpoch(), mark);
+        Stopping marked = state.withMark(mark);
         if (!state.core().mayOpen()) {
             Stopping waiting = new Stopping(
                     state.core().next(), StoppingStep.AWAITING_OPEN, state.position(), state.stopEpoch(), mark);
@@ -92,7 +107,7 @@ final class StoppingSteps {
                 marked,
                 StoppingStep.OPENING,
                 now,
-                mark < 0 ? "nothing to mark" : "mark at " + mark,
+                mark < 0 ? "nothing to mark" : "opens at " + (mark + 1),
                 id -> new Effect.OpenPartition(id, state.stopEpoch()));
     }
 

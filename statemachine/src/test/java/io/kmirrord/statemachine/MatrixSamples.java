@@ -84,6 +84,8 @@ final class MatrixSamples {
                 stopping.result(id -> new Event.HighWatermarkReached(id, 60, 5)).state());
         states.add(stopping.result(Event.OpenAborted::new).state());
         states.add(stopping.result(id -> new Event.MarkPut(id, 61)).state());
+        states.add(Walk.stopping().stopAt(60).fail(FailureCode.ALREADY_OPEN).state());
+        states.add(Walk.stoppedAgain().state());
         states.addAll(rewinding());
         states.add(Walk.stopped().state());
         states.add(Walk.mirroring().fail(FailureCode.SOURCE_UNREACHABLE).state());

@@ -146,7 +146,9 @@ final class StoppingTest {
                 .result(id -> new Event.FencePut(id, E))
                 .result(id -> new Event.HighWatermarkReached(id, 60, 5));
         FenceSeen open = new FenceSeen(1, FencePhase.STOPPED, E);
-        Walk second = new Walk().lead(E + 4, desired(1, 1, Desired.STOPPED), Walk.SETTINGS, first.recorded(), open);
+        Walk second = new Walk()
+                .lead(E + 4, desired(1, 1, Desired.STOPPED), Walk.SETTINGS, first.recorded(), open)
+                .result(id -> new Event.MarkPut(id, -1));
         assertThat(second.state()).isInstanceOf(Stopped.class);
         assertThat(names(second.last())).containsExactly("PersistState");
     }
@@ -159,7 +161,8 @@ final class StoppingTest {
                 .lead(E + 1, desired(1, 1, Desired.STOPPED), Walk.SETTINGS, outdated, open)
                 .result(id -> new Event.FencePut(id, E))
                 .result(id -> new Event.HighWatermarkReached(id, 60, 5))
-                .fail(FailureCode.ALREADY_OPEN);
+                .fail(FailureCode.ALREADY_OPEN)
+                .result(id -> new Event.MarkPut(id, -1));
         Position position = ((Stopped) walk.state()).position();
         assertThat(List.of(position.lme(), position.lmo(), position.stopEpoch()))
                 .isEqualTo(List.of(5, 60L, E));
@@ -182,7 +185,8 @@ final class StoppingTest {
                 .result(id -> new Event.FencePut(id, E))
                 .result(id -> new Event.HighWatermarkReached(id, 60, 5))
                 .lead(E, desired(1, 1, Desired.STOPPED))
-                .fail(FailureCode.ALREADY_OPEN);
+                .fail(FailureCode.ALREADY_OPEN)
+                .result(id -> new Event.MarkPut(id, -1));
         assertThat(walk.state()).isInstanceOf(Stopped.class);
     }
 

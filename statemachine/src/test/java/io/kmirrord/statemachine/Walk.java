@@ -176,6 +176,11 @@ final class Walk {
                 .result(Event.PartitionOpened::new);
     }
 
+    /** About to open after a start that was stopped before it began. */
+    static Walk stoppedAgain() {
+        return stopped().request(desired(2, 1, Desired.STOPPED)).stopAt(70);
+    }
+
     /** The record that the last persisting or announcing step wrote. */
     Recorded recorded() {
         Recorded found = null;

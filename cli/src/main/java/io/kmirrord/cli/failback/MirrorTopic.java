@@ -61,7 +61,7 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
     /** Returns the offset of the first client write after the stop. */
     long openedAt(int partition) {
         Recorded stop = states().get(partition);
-        return stop == null ? 0 : Math.max(stop.mark(), lmo(partition)) + 1;
+        return stop == null ? 0 : Math.max(1, stop.openedAt());
     }
 
     /**
@@ -71,8 +71,12 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
      */
     boolean isUnseenBy(@Nullable MirrorTopic reverse) {
         return states().entrySet().stream().allMatch(stop -> {
-            Position seen = reverse == null ? null : reverse.position(stop.getKey());
-            return seen == null || !seen.isKnown() || !stop.getValue().isReplicatedBy(seen.lme(), seen.lmo());
+            Recorded other = reverse == null ? null : reverse.states().get(stop.getKey());
+            Position seen = other == null ? null : other.position();
+            return other == null
+                    || seen == null
+                    || !seen.isKnown()
+                    || !stop.getValue().isReplicatedBy(seen.lme(), seen.lmo(), other.mirroredBelowEpoch());
         });
     }
 

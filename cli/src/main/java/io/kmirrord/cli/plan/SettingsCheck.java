@@ -2,6 +2,7 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.statemachine.settings.AclSettings;
+import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.TopicConfigValues;
@@ -38,6 +39,7 @@ public final class SettingsCheck {
             groups("groups.include", settings.groups().includes(), problems);
             groups("groups.exclude", settings.groups().excludes(), problems);
             acls(settings.acls(), problems);
+            unmarked(settings.marks(), problems);
             return problems;
         } catch (SettingsException e) {
             return e.problems();
@@ -59,6 +61,15 @@ public final class SettingsCheck {
         } catch (BadPatternException e) {
             problems.add("acls.include, acls.exclude: pattern '" + e.pattern() + "': " + e.why()
                     + "; accepted: names, principals, and RE2 patterns of whole ones");
+        }
+    }
+
+    private static void unmarked(MarkSettings settings, List<String> problems) {
+        try {
+            TopicPatterns.parse(settings.topics());
+        } catch (BadPatternException e) {
+            problems.add(MarkSettings.TOPICS + ": pattern '" + e.pattern() + "': " + e.why()
+                    + "; accepted: topic names and RE2 patterns of whole names, comma-separated");
         }
     }
 }

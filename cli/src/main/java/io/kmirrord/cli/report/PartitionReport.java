@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaderEpoch of the state
  * @param lastMirrorEpoch from STOPPING on
  * @param lastMirrorOffset from STOPPING on
- * @param markOffset of the mark
+ * @param markOffset of the mark, null if the stop wrote none
  * @param certainty of {@code lag}
  * @param asOf in UTC, the time of {@code sourceOffset} and {@code lag}
  * @param sourceConfirmed whether the source has recently confirmed {@code sourceOffset}
@@ -112,7 +112,7 @@ record PartitionReport(
                 position == null ? null : position.lme(),
                 position == null ? null : known(position.lmo()),
                 state == null || state.stopEpoch() < 0 ? null : Integer.valueOf(state.stopEpoch()),
-                state == null ? null : known(state.mark()),
+                state == null || state.isUnmarked() ? null : known(state.mark()),
                 state == null ? null : FailureReport.of(state, maxAttempts),
                 figure.certainty(),
                 figure.asOf(),

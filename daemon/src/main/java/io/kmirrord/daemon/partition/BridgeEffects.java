@@ -197,8 +197,7 @@ final class BridgeEffects {
                 .thenApply(awaited -> new Event.OpenAborted(id));
     }
 
-    CompletableFuture<Event> putMark(MirrorPartition partition, Effect.PutMark effect) {
-        EffectId id = effect.id();
+    CompletableFuture<Event> putMark(MirrorPartition partition, EffectId id) {
         return markOf(partition, id)
                 .thenCompose(present -> present.isPresent()
                         ? CompletableFuture.completedFuture(present.get())

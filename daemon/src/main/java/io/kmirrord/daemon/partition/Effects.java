@@ -21,6 +21,7 @@ final class Effects {
     private static final Logger LOG = LoggerFactory.getLogger(Effects.class);
 
     private final BridgeEffects local;
+    private final MarkEffects marks;
     private final SourceEffects source;
     private final ControllerEffects controller;
     private final StateEffects states;
@@ -29,12 +30,14 @@ final class Effects {
 
     Effects(
             BridgeEffects local,
+            MarkEffects marks,
             SourceEffects source,
             ControllerEffects controller,
             StateEffects states,
             Salvage salvage,
             GroupSettling settling) {
         this.local = local;
+        this.marks = marks;
         this.source = source;
         this.controller = controller;
         this.states = states;
@@ -140,7 +143,10 @@ final class Effects {
             return unlessOpen(local.abortOpen(partition, it));
         }
         if (effect instanceof Effect.PutMark it) {
-            return unlessOpen(local.putMark(partition, it));
+            return unlessOpen(marks.put(partition, it));
+        }
+        if (effect instanceof Effect.FindMark it) {
+            return marks.find(partition, it);
         }
         throw new IllegalStateException("an effect that the actor carries out itself: " + effect);
     }

@@ -55,6 +55,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     private final ExecutorService salvaging = Salvage.threads();
     private final LeadershipLookup lookup;
     private final MirrorSources sources;
+    private final MarkPolicy marks;
     private final Map<TopicIdPartition, LocalLeadership> led = new HashMap<>();
     private final Map<String, MirrorInfo> mirrors = new HashMap<>();
     /** Partitions with an actor, by the leader epoch that the actor knows. */
@@ -68,8 +69,10 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         this.parts = parts;
         sources = new MirrorSources(parts, this::viewed, this::reconcile);
         BridgeEffects local = new BridgeEffects(parts.bridge());
+        marks = new MarkPolicy(parts.nowMs());
         Effects effects = new Effects(
                 local,
+                new MarkEffects(parts.bridge(), marks, MarkEffects.PATIENCE),
                 new SourceEffects(local, sources::of),
                 new ControllerEffects(parts.controller(), local, new FencesInForce(parts.bridge())),
                 new StateEffects(parts.topic(), parts.writer()),
@@ -120,6 +123,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
         for (String name : touched) {
             news.put(name, view.mirror(name).map(definition -> MirrorInfo.of(view, name, definition)));
         }
+        marks.daemons(view, records);
+        news.forEach((name, info) -> marks.configure(name, info.map(MirrorInfo::settings)));
         if (!news.isEmpty()) {
             parts.node().post(() -> mirrors(news));
         }

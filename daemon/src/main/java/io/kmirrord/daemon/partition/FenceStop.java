@@ -67,7 +67,8 @@ public final class FenceStop {
             return Optional.of("the broker has not applied leader epoch " + target + " yet");
         }
         local.abortOpen(partition, new Effect.AbortOpen(id)).join();
-        local.putMark(partition, new Effect.PutMark(id)).join();
+        // Never omitted: the settings and the daemons' versions are in the state topic.
+        local.putMark(partition, id).join();
         controller
                 .openPartition(partition, new Effect.OpenPartition(id, stopEpoch))
                 .join();

@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class ReverseMirrors {
     private ReverseMirrors() {}
 
-    private record Stop(StateView.DesiredTopic desired, Position position) {
+    private record Stop(StateView.DesiredTopic desired, Position position, int mirroredBelowEpoch) {
         SourcePosition.Known known(int partition) {
             long chosen = desired.desired().chosenStarts().getOrDefault(partition, 0L);
-            return new SourcePosition.Known(position.lme(), position.lmo(), position.contactMs(), chosen);
+            return new SourcePosition.Known(
+                    position.lme(), position.lmo(), position.contactMs(), chosen, mirroredBelowEpoch);
         }
     }
 
@@ -60,7 +61,8 @@ final class ReverseMirrors {
             }
             recorded.map(Recorded::position)
                     .filter(position -> isOf(position, ownClusterId))
-                    .ifPresent(position -> stopped.add(new Stop(desired, position)));
+                    .ifPresent(position -> stopped.add(
+                            new Stop(desired, position, recorded.orElseThrow().mirroredBelowEpoch())));
         }
         if (loop.isEmpty()) {
             Upstream.chains(view, topic, partition.topicId()).stream()

@@ -109,6 +109,10 @@ public final class FakeBridge implements BridgeClient {
         if (request instanceof Request.AbortOpen abort) {
             return log(abort.partition()).aborted();
         }
+        if (request instanceof Request.DescribeStop stop) {
+            FakeLog log = log(stop.partition());
+            return new Response.StopFacts(log.start(), log.end(), false, true, stop.lmo() < log.end());
+        }
         if (request instanceof Request.ResetMark mark) {
             return log(mark.partition()).mark();
         }

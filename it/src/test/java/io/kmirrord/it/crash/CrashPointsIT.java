@@ -158,6 +158,38 @@ class CrashPointsIT {
     }
 
     @Test
+    void stoppedWithoutTheMark() throws Exception {
+        live(Life.UNMARKED, (name, points) -> {
+            Map<String, String> topics = stateLogs(name, points);
+            site.order(topics);
+            site.request(topics.keySet(), Desired.STOPPED);
+            site.awaitCrashes(topics, StateName.STOPPED);
+            site.requireUnmarked(topics.keySet(), COPIED, 0);
+        });
+    }
+
+    @Test
+    void stoppedAgainWithoutTheMark() throws Exception {
+        live(Life.STOPPED_AGAIN, (name, points) -> {
+            Map<String, String> topics = stateLogs(name, points);
+            site.request(topics.keySet(), Desired.STOPPED);
+            site.await(topics.keySet(), StateName.STOPPED);
+            write(destination, topics.keySet(), 1);
+            site.order(topics);
+            topics.keySet().forEach(topic -> fixture.mirrors().stopNextGeneration(fixture.mirror(), topic));
+            site.awaitCrashes(topics, StateName.STOPPED);
+            site.requireUnmarked(topics.keySet(), COPIED, 1);
+        });
+    }
+
+    private static Map<String, String> stateLogs(String name, List<String> points) throws Exception {
+        Map<String, String> topics = assigned(name, points, List.of(1, 2), Map.of("retention.ms", "-1"));
+        write(source, topics.keySet(), COPIED);
+        site.mirror(topics.keySet());
+        return topics;
+    }
+
+    @Test
     void rewound() throws Exception {
         live(Life.REWOUND, (name, points) -> {
             Map<String, String> topics = mirrored(name, points);

@@ -215,6 +215,18 @@ final class CrashSite implements AutoCloseable {
         write(fixture.destination(), topics, 10);
     }
 
+    /** Requires stops without the mark, after which clients have written a number of records. */
+    void requireUnmarked(Collection<String> topics, long lmo, int written) {
+        await(topics, StateName.STOPPED);
+        for (String topic : topics) {
+            assertThat(state(topic).openedAt()).as(topic).isEqualTo(lmo);
+            assertThat(fixture.destinationOffsets().require(partition(topic)))
+                    .as(topic)
+                    .isEqualTo(new Offsets(0, lmo + written, lmo + written));
+        }
+        write(fixture.destination(), topics, 10);
+    }
+
     private int requireEpoch(String topic) {
         int epoch = fixture.destinationOffsets().leaderEpoch(partition(topic));
         assertThat(epoch).as(topic).isGreaterThanOrEqualTo(epochs.getOrDefault(topic, 0));

@@ -56,6 +56,14 @@ enum Life {
                     around("STOPPING/MARKING", "PutMark"),
                     around("STOPPING/OPENING", "PersistState", "OpenPartition"),
                     around("STOPPED", "PersistState"))),
+    UNMARKED(
+            "a state log, stopped without the mark",
+            List.of(
+                    around("STOPPING/MARKING", "PutMark"),
+                    List.of(after("STOPPING/OPENING PersistState"), after("STOPPING/OPENING OpenPartition")))),
+    STOPPED_AGAIN(
+            "the same, written to, and stopped before its next start began",
+            List.of(around("STOPPING/FINDING_MARK", "FindMark"))),
     REWOUND(
             "stopped with a rewind that reopens two transactions",
             List.of(

@@ -223,8 +223,11 @@ final class DrillIT {
         Records.write(forth.source(), List.of(new ProducerRecord<>("closed", 0, hourAgo, new byte[1], new byte[1])));
         awaitEnd(partition, 1);
         forth.stop("closed", 1);
+        // A state log gets no mark, so a client's record rolls the segment.
+        Records.write(forth.fixture().destination(), List.of(new ProducerRecord<>("closed", new byte[1], new byte[1])));
         awaitCleanedTo(partition, 1);
-        assertThat(run(forth, ExitCode.OK, "start", partition)).contains("records cut: 0 (");
+        assertThat(run(forth, ExitCode.OK, "start", partition, "--confirm-loss", "1"))
+                .contains("records cut: 1 (");
         awaitEnd(partition, 1);
     }
 }

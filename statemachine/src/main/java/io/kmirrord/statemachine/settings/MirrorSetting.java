@@ -100,6 +100,13 @@ public final class MirrorSetting {
             "on.source.delete",
             OnSourceDelete.KEEP,
             "Action when a topic is deleted on the source: `keep` it read-only, or `stop` it");
+    static final Setting<Boolean> UNMARKED_STATE_LOGS = TABLE.flag(
+            "unmarked.state.logs", true, "Whether a stop omits the mark in [state logs](applications.md#state-logs)");
+    static final Setting<List<String>> UNMARKED_TOPICS = TABLE.optional(
+            MarkSettings.TOPICS,
+            List.of(),
+            MarkSettings::list,
+            "Further topics whose stops omit the mark: names on either cluster and RE2 patterns, comma-separated");
     static final Setting<Boolean> SUPPORT_UNCLEAN_ELECTION = TABLE.flag(
             "mirror.support.unclean.leader.election",
             false,

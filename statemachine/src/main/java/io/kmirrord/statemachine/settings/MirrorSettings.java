@@ -45,6 +45,7 @@ public record MirrorSettings(
         VerifySettings verify,
         Set<Integer> ignoredNodes,
         long consistentWindowMs,
+        MarkSettings marks,
         ExcludedUsers excludedUsers) {
     public static final String CONSISTENT = "consistent.failover";
     public static final String IGNORED_NODES = "nodes.ignored";
@@ -89,6 +90,8 @@ public record MirrorSettings(
                 VerifySettings.from(reader),
                 reader.get(MirrorSetting.IGNORED_NODES),
                 consistentWindowMs(reader),
+                new MarkSettings(
+                        reader.get(MirrorSetting.UNMARKED_STATE_LOGS), reader.get(MirrorSetting.UNMARKED_TOPICS)),
                 reader.get(MirrorSetting.USERS_EXCLUDE));
         if (settings.acls().enabled() && settings.topicNames().hasPrefix()) {
             reader.problem("acls.sync.enabled = 'true' cannot be combined with "

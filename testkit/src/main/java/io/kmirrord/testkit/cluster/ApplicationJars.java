@@ -30,6 +30,16 @@ public final class ApplicationJars {
                         "org.apache.flink:flink-connector-kafka:" + Versions.property("flink-kafka")));
     }
 
+    /** Returns a Connect worker with Debezium's MariaDB connector, logging to standard error. */
+    public static List<Path> debezium(KafkaVersion connect) {
+        return KafkaClassPath.cached(
+                "debezium",
+                List.of(
+                        "org.slf4j:slf4j-simple:" + Versions.property("slf4j-reload4j"),
+                        "org.apache.kafka:connect-runtime:" + connect,
+                        "io.debezium:debezium-connector-mariadb:" + Versions.property("debezium")));
+    }
+
     private static Path agent(String name, String artifact) {
         return KafkaClassPath.cached(name, List.of(artifact + ":" + Versions.property(name)))
                 .get(0);

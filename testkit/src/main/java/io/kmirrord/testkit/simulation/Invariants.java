@@ -48,6 +48,23 @@ final class Invariants {
                     leader.lastEpoch() < cluster.leaderEpoch, "I2", () -> "DLE not above a mirrored epoch: " + cluster);
         }
         checkPositions(cluster);
+        checkOpenedAt(cluster, leader);
+    }
+
+    /** A start truncates without consent what lies between LMO and the recorded first client offset. */
+    private static void checkOpenedAt(SimCluster cluster, SimLog log) {
+        Recorded stop = cluster.open() && !cluster.hadUncleanElection
+                ? cluster.recorded().orElse(null)
+                : null;
+        Position position = stop == null ? null : stop.position();
+        if (stop == null || position == null || stop.state() != StateName.STOPPED) {
+            return;
+        }
+        boolean hidden = log.batches().stream()
+                .anyMatch(batch -> batch.offset == stop.openedAt() - 1
+                        && batch.offset >= position.lmo()
+                        && batch.kind == Batch.Kind.DATA);
+        Violation.unless(!hidden, "I15", () -> "a client's record counts as the mark: " + cluster);
     }
 
     /** One LME and LMO for every generation that ended, whoever wrote it. */
@@ -94,7 +111,7 @@ final class Invariants {
     }
 
     /** The partition was opened to clients. */
-    static void opened(SimCluster cluster, long generation) {
+    static void opened(SimCluster cluster, long generation, boolean mayOmitMark) {
         Recorded winner = cluster.recorded().orElse(null);
         FenceSeen fence = cluster.fence;
         boolean recorded = winner != null && winner.id().generation() == generation && winner.position() != null;
@@ -123,7 +140,11 @@ final class Invariants {
         boolean marked = expired
                 || log.batches().stream()
                         .anyMatch(batch -> batch.kind == Batch.Kind.MARK && batch.epoch >= fence.stopEpoch());
-        Violation.unless(marked, "I6", () -> "opened without a mark: " + cluster);
+        boolean omitted = mayOmitMark
+                && cluster.isr.stream()
+                        .allMatch(broker -> cluster.logs[broker].batches().stream()
+                                .noneMatch(batch -> batch.offset >= position.lmo() && batch.epoch < fence.stopEpoch()));
+        Violation.unless(marked || omitted, "I6", () -> "opened without a mark: " + cluster);
         boolean local = log.batches().stream()
                 .allMatch(batch ->
                         (batch.offset < position.lmo()) == (batch.epoch < fence.stopEpoch()) || !position.isKnown());

@@ -249,6 +249,28 @@ final class SimBridge {
         return null;
     }
 
+    /** Returns whether enough replicas are in sync, and each has fetched at exactly the log end. */
+    boolean isReplicated() {
+        long end = cluster.logs[cluster.leader].end();
+        return options.trustingBridge()
+                || (cluster.isr.size() >= SimCluster.MIN_ISR
+                        && cluster.barrier.isEmpty()
+                        && cluster.isr.stream()
+                                .allMatch(broker -> broker == cluster.leader || cluster.fetched[broker] == end));
+    }
+
+    /** Returns LMO - 1 if a client's record is or can be at LMO, else -1. */
+    long findMark(long lmo) {
+        SimLog log = cluster.logs[cluster.leader];
+        return lmo < log.start()
+                        || log.batches().stream()
+                                .anyMatch(batch -> batch.offset == lmo
+                                        && batch.kind != Batch.Kind.DATA
+                                        && batch.kind != Batch.Kind.TRANSACTIONAL)
+                ? -1
+                : lmo - 1;
+    }
+
     private void append(SimLog log, Batch.Kind kind, int producer) {
         Batch batch = new Batch(log.end(), cluster.leaderEpoch, kind, producer, cluster.name);
         StockLog.append(log, batch, cluster.leaderEpoch);

@@ -94,8 +94,10 @@ final class SimEffects {
             await(daemon, bridge.highWatermark() == leaderEnd(cluster), mirroredEnd(id, cluster));
         } else if (effect instanceof Effect.AbortOpen) {
             appendAndAwait(daemon, bridge, true);
-        } else if (effect instanceof Effect.PutMark) {
-            appendAndAwait(daemon, bridge, false);
+        } else if (effect instanceof Effect.PutMark it) {
+            putMark(daemon, bridge, it);
+        } else if (effect instanceof Effect.FindMark it) {
+            answer(daemon, new Event.MarkPut(id, bridge.findMark(it.lmo())));
         } else if (effect instanceof Effect.OpenPartition it) {
             open(daemon, bridge, it);
         } else if (effect instanceof Effect.ScheduleRetry it) {
@@ -150,7 +152,8 @@ final class SimEffects {
                 || effect instanceof Effect.StartFetcher
                 || effect instanceof Effect.AwaitHighWatermark
                 || effect instanceof Effect.AbortOpen
-                || effect instanceof Effect.PutMark;
+                || effect instanceof Effect.PutMark
+                || effect instanceof Effect.FindMark;
     }
 
     private void answer(SimDaemon daemon, Event event) {
@@ -289,6 +292,17 @@ final class SimEffects {
         done(daemon, null);
     }
 
+    private void putMark(SimDaemon daemon, SimBridge bridge, Effect.PutMark effect) {
+        SimLog log = daemon.cluster.logs[daemon.cluster.leader];
+        if (!options.unmarked() || log.end() != effect.lmo() || log.start() >= effect.lmo()) {
+            appendAndAwait(daemon, bridge, false);
+        } else if (bridge.isReplicated()) {
+            done(daemon, new Event.MarkPut(effect.id(), effect.lmo() - 1));
+        } else {
+            fail(daemon, new Failure(FailureCode.NOT_ENOUGH_REPLICAS, "the log end is not confirmed"));
+        }
+    }
+
     /** Appends once per effect, then waits until the high watermark is above it. */
     private void appendAndAwait(SimDaemon daemon, SimBridge bridge, boolean abort) {
         SimCluster cluster = daemon.cluster;
@@ -321,7 +335,7 @@ final class SimEffects {
         simulation.groups().beforeOpening(cluster, effect.id().generation());
         Failure refused = bridge.putFence(effect.id().generation(), FencePhase.STOPPED, false, -1);
         if (refused == null && !wasOpen) {
-            Invariants.opened(cluster, effect.id().generation());
+            Invariants.opened(cluster, effect.id().generation(), options.unmarked());
             SimLog log = cluster.leaderLog();
             if (log != null) {
                 log.lead(cluster.leaderEpoch);

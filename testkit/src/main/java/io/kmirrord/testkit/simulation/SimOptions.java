@@ -11,10 +11,26 @@ import io.kmirrord.statemachine.Machine;
  * @param repeatingFetcher the fetcher appends again what was appended, as if no answer had come; for mutants alone
  * @param passiveBridge the bridge reads the high watermark and never moves it; for mutants alone
  * @param groups the sync of consumer groups, or a mutant of it
+ * @param unmarked stops omit the mark where they can
  */
 public record SimOptions(
-        Stepper stepper, boolean trustingBridge, boolean repeatingFetcher, boolean passiveBridge, GroupRules groups) {
+        Stepper stepper,
+        boolean trustingBridge,
+        boolean repeatingFetcher,
+        boolean passiveBridge,
+        GroupRules groups,
+        boolean unmarked) {
     public static final SimOptions REAL = new SimOptions(Machine::step, false);
+
+    /** With stops that always write the mark. */
+    public SimOptions(
+            Stepper stepper,
+            boolean trustingBridge,
+            boolean repeatingFetcher,
+            boolean passiveBridge,
+            GroupRules groups) {
+        this(stepper, trustingBridge, repeatingFetcher, passiveBridge, groups, false);
+    }
 
     /** With the real fetcher and the real sync of groups. */
     public SimOptions(Stepper stepper, boolean trustingBridge) {
@@ -24,5 +40,10 @@ public record SimOptions(
     /** The real machine and the real bridge, with a mutant of the sync of groups. */
     public static SimOptions syncing(GroupRules groups) {
         return new SimOptions(Machine::step, false, false, false, groups);
+    }
+
+    /** Returns the same options for a state log. */
+    public SimOptions withoutMarks() {
+        return new SimOptions(stepper, trustingBridge, repeatingFetcher, passiveBridge, groups, true);
     }
 }

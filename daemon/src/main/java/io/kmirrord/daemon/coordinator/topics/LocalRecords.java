@@ -87,7 +87,8 @@ record LocalRecords(
         return stopped != null
                 && stopped.state() == StateName.STOPPED
                 && stopped.openedAt() > 0
-                && !(source instanceof SourcePosition.Known known && stopped.isReplicatedBy(known.lme(), known.lmo()));
+                && !(source instanceof SourcePosition.Known known
+                        && stopped.isReplicatedBy(known.lme(), known.lmo(), known.mirroredBelowEpoch()));
     }
 
     /** Returns whether the source said what it has from here; it may still mirror from here, or be unreadable. */

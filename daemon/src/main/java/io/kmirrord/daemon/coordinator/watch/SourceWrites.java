@@ -171,7 +171,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
         return position instanceof SourcePosition.ReverseNotStopped
                 || (position instanceof SourcePosition.Known known
                         && Objects.requireNonNull(facts.stops().get(new TopicPartition(topic, partition)))
-                                .isReplicatedBy(known.lme(), known.lmo()));
+                                .isReplicatedBy(known.lme(), known.lmo(), known.mirroredBelowEpoch()));
     }
 
     /** Partitions with younger records than the stop, by topic. */

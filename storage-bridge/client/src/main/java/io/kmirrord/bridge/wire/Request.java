@@ -135,6 +135,14 @@ public sealed interface Request {
     record ResetMark(MirrorRef ref, TopicIdPartition partition, int leaderEpoch) implements Request, Ordered {}
 
     /**
+     * Reads what decides whether a stop needs the mark, or has written one. The topic must have a fence, in any phase. Bridges before
+     * 0.4.0 reject it (see {@link Frames#isUnknown}). Answer: {@link Response.StopFacts}.
+     *
+     * @param lmo the first offset that is not mirrored
+     */
+    record DescribeStop(TopicIdPartition partition, int leaderEpoch, long lmo) implements Request {}
+
+    /**
      * Writes the fence of a topic. Idempotent. A lower generation, a backward phase or
      * another mirror at the same generation is {@link ErrorCode#NOT_MONOTONIC}. Answer: {@link Response.Written}.
      */

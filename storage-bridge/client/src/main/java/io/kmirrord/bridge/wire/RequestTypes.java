@@ -43,6 +43,7 @@ import java.util.UUID;
  * 29 DESCRIBE_MOVE         -
  * 30 PUT_RPO_LIMIT         text limit, list of uuid topic id
  * 31 DESCRIBE_RPO_LIMITS   -
+ * 32 DESCRIBE_STOP         partition, int32 leader epoch, int64 LMO
  * </pre>
  */
 final class RequestTypes {
@@ -333,7 +334,17 @@ final class RequestTypes {
                     "DESCRIBE_RPO_LIMITS",
                     Request.DescribeRpoLimits.class,
                     (out, m) -> {},
-                    in -> new Request.DescribeRpoLimits()));
+                    in -> new Request.DescribeRpoLimits()),
+            new MessageType<>(
+                    32,
+                    "DESCRIBE_STOP",
+                    Request.DescribeStop.class,
+                    (out, m) -> {
+                        ValueFields.partition(out, m.partition());
+                        out.int32(m.leaderEpoch());
+                        out.int64(m.lmo());
+                    },
+                    in -> new Request.DescribeStop(ValueFields.partition(in), epoch(in), in.int64("LMO"))));
 
     private static void writeCreation(FieldWriter out, Request.CreateTopic m) {
         out.uuid(m.topicId());

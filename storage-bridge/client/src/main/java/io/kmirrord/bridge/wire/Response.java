@@ -139,6 +139,16 @@ public sealed interface Response {
 
     record Marked(long offset, long logEndOffset) implements Response {}
 
+    /**
+     * A leader's log during or after a stop.
+     *
+     * @param stateLog the topic has one partition, and is compacted or has unlimited retention
+     * @param replicated the ISR has at least min.insync.replicas members, and each has fetched at exactly the log end offset
+     * @param controlAtLmo a control batch starts at the requested offset
+     */
+    record StopFacts(long logStartOffset, long logEndOffset, boolean stateLog, boolean replicated, boolean controlAtLmo)
+            implements Response {}
+
     /** Written to the metadata log, or found there already: in force once a node's view is at this offset. */
     record Written(long metadataOffset) implements Response {}
 

@@ -35,6 +35,7 @@ import java.util.List;
  * 83 MOVE                  list of text client
  * 84 RPO_LIMITS            int64 view offset, int64 highest attempt, list of (uuid topic id, text name, text limit,
  *                          int64 age ms, int64 waiting ms)
+ * 85 STOP_FACTS            int64 log start, int64 log end, bool state log, bool replicated, bool control at LMO
  * </pre>
  */
 final class ResponseTypes {
@@ -245,7 +246,24 @@ final class ResponseTypes {
                     in -> new Response.RpoLimits(
                             in.int64("view offset"),
                             in.int64("highest attempt"),
-                            in.list("topics", ResponseTypes::readLimited))));
+                            in.list("topics", ResponseTypes::readLimited))),
+            new MessageType<>(
+                    85,
+                    "STOP_FACTS",
+                    Response.StopFacts.class,
+                    (out, m) -> {
+                        out.int64(m.logStartOffset());
+                        out.int64(m.logEndOffset());
+                        out.bool(m.stateLog());
+                        out.bool(m.replicated());
+                        out.bool(m.controlAtLmo());
+                    },
+                    in -> new Response.StopFacts(
+                            in.int64("log start offset"),
+                            logEnd(in),
+                            in.bool("state log"),
+                            in.bool("replicated"),
+                            in.bool("control at LMO"))));
 
     private static void writeLimited(FieldWriter out, Response.LimitedTopic m) {
         out.uuid(m.topicId());

@@ -21,8 +21,8 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
  * <p>Entries that remember no batch (the markers of transaction version 2 clear them) cannot be distinguished by offset.
  * They are distinguished by time: the mark is stamped not before the newest such entry of the mirrored part
  * ({@link #newestMarkerTimestamp}), so what is not newer than the mark is of the mirrored part, or is a local producer that
- * loses nothing but the memory of its last epoch, which the verification of transactions covers. If the mark cannot
- * be read any more, all entries without batches go.
+ * loses nothing but the memory of its last epoch, which the verification of transactions covers. If the stop wrote
+ * no mark, or it cannot be read any more, all entries without batches go.
  */
 public final class ProducerReset {
     private ProducerReset() {}

@@ -51,6 +51,7 @@ final class AuditLog {
                 || request instanceof Request.Describe
                 || request instanceof Request.DescribeHolds
                 || request instanceof Request.DescribeMove
+                || request instanceof Request.DescribeStop
                 || request instanceof Request.DescribeRpoLimits
                 || request instanceof Request.DescribeCleanerLimits
                 || request instanceof Request.Append

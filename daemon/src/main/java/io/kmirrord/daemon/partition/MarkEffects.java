@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.partition;
+
+import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.protocol.RecordBatches;
+import io.kmirrord.statemachine.Effect;
+import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.Event;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statetopic.kafka.Problems;
+import io.netty.buffer.Unpooled;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes or omits the mark of a stop (decision 0015). Thread-safe; does not block. */
+final class MarkEffects {
+    private static final Logger LOG = LoggerFactory.getLogger(MarkEffects.class);
+
+    /** How long followers get to confirm the log end offset before the stop is retried. */
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final long POLL_MS = 100;
+
+    private enum Decision {
+        WRITE,
+        OMIT,
+        AWAIT_REPLICAS
+    }
+
+    private final BridgeClient bridge;
+    private final BridgeEffects local;
+    private final MarkPolicy policy;
+    private final Duration patience;
+    private final RepeatedCauses causes = new RepeatedCauses();
+
+    MarkEffects(BridgeClient bridge, MarkPolicy policy, Duration patience) {
+        this.bridge = bridge;
+        this.local = new BridgeEffects(bridge);
+        this.policy = policy;
+        this.patience = patience;
+    }
+
+    CompletableFuture<Event> put(MirrorPartition partition, Effect.PutMark effect) {
+        // Only a first partition can be that of a state log.
+        return effect.lmo() > 0 && policy.selects(partition, partition.id().partition() == 0)
+                ? put(partition, effect, System.nanoTime() + patience.toNanos())
+                : local.putMark(partition, effect.id());
+    }
+
+    private CompletableFuture<Event> put(MirrorPartition partition, Effect.PutMark effect, long deadlineNs) {
+        return describe(partition, effect.id(), effect.lmo())
+                .thenCompose(log -> decide(partition, effect.lmo(), log))
+                .exceptionally(problem -> fallBack(
+                        partition,
+                        "the storage bridge is older than 0.4.0 or cannot describe the log",
+                        Problems.text(Problems.unwrap(problem))))
+                .thenCompose(decision -> switch (decision) {
+                    case WRITE -> local.putMark(partition, effect.id());
+                    case OMIT -> CompletableFuture.completedFuture(new Event.MarkPut(effect.id(), effect.lmo() - 1));
+                    case AWAIT_REPLICAS -> retry(partition, effect, deadlineNs);
+                });
+    }
+
+    private CompletableFuture<Decision> decide(MirrorPartition partition, long lmo, Response.StopFacts log) {
+        if (!policy.selects(partition, log.stateLog()) || log.logEndOffset() != lmo || log.logStartOffset() >= lmo) {
+            return CompletableFuture.completedFuture(Decision.WRITE);
+        }
+        if (policy.hasOlderDaemon()) {
+            return CompletableFuture.completedFuture(
+                    fallBack(partition, "a daemon is older than 0.4.0", "`mirrorctl describe` lists the versions"));
+        }
+        if (!log.replicated()) {
+            return CompletableFuture.completedFuture(Decision.AWAIT_REPLICAS);
+        }
+        // No transaction is open, so a transactional log ends with a marker, which its readers must already skip.
+        return local.readIfLocal(partition, lmo - 1, 1)
+                .thenApply(last -> RecordBatches.headers(Unpooled.wrappedBuffer(last.records())).stream()
+                                .anyMatch(batch -> batch.isControl() && batch.producerId() >= 0)
+                        ? Decision.WRITE
+                        : Decision.OMIT);
+    }
+
+    private Decision fallBack(MirrorPartition partition, String cause, String detail) {
+        String text = "{}: the stop writes the mark even to a state log, because {} ({}); see docs/applications.md";
+        if (causes.shouldWarn(cause, System.nanoTime())) {
+            LOG.warn(text, partition, cause, detail);
+        } else {
+            LOG.info(text, partition, cause, detail);
+        }
+        return Decision.WRITE;
+    }
+
+    /** The mark would have to wait for the same replicas. */
+    private CompletableFuture<Event> retry(MirrorPartition partition, Effect.PutMark effect, long deadlineNs) {
+        if (System.nanoTime() - deadlineNs >= 0) {
+            return CompletableFuture.failedFuture(new EffectFailure(
+                    FailureCode.NOT_ENOUGH_REPLICAS,
+                    "the ISR is below min.insync.replicas, or one of its replicas has not fetched at offset "
+                            + effect.lmo()));
+        }
+        return CompletableFuture.runAsync(
+                        () -> {}, CompletableFuture.delayedExecutor(POLL_MS, TimeUnit.MILLISECONDS, Runnable::run))
+                .thenCompose(due -> put(partition, effect, deadlineNs));
+    }
+
+    /** An offset that has expired holds no client's record either. */
+    CompletableFuture<Event> find(MirrorPartition partition, Effect.FindMark effect) {
+        return describe(partition, effect.id(), effect.lmo())
+                .thenApply(log -> new Event.MarkPut(
+                        effect.id(),
+                        log.controlAtLmo() || effect.lmo() < log.logStartOffset() ? -1 : effect.lmo() - 1));
+    }
+
+    private CompletableFuture<Response.StopFacts> describe(MirrorPartition partition, EffectId id, long lmo) {
+        return bridge.send(
+                new Request.DescribeStop(partition.bridgeId(), id.leaderEpoch(), lmo), Response.StopFacts.class);
+    }
+}

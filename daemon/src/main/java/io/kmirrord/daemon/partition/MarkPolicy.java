@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.partition;
+
+import io.kmirrord.statemachine.settings.MarkSettings;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.BadPatternException;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The topics whose stops are to omit the mark, and whether all daemons support that. Thread-safe. */
+final class MarkPolicy {
+    private static final Logger LOG = LoggerFactory.getLogger(MarkPolicy.class);
+
+    /** The last heartbeat of a removed node remains. Generous, because it compares the clocks of two hosts. */
+    private static final Duration GONE_AFTER = Duration.ofHours(1);
+
+    private record Selection(boolean stateLogs, TopicPatterns topics, TopicNames names) {}
+
+    private final Map<String, Selection> byMirror = new ConcurrentHashMap<>();
+    private final LongSupplier nowMs;
+    private volatile long olderDaemonUntilMs = Long.MAX_VALUE;
+
+    MarkPolicy(LongSupplier nowMs) {
+        this.nowMs = nowMs;
+    }
+
+    /** Reads the heartbeats, on the view's thread. That scans the view, so it is skipped unless the new records can change the result. */
+    void daemons(StateView view, List<StateRecord> records) {
+        if (!records.isEmpty()
+                && records.stream()
+                        .noneMatch(record -> record.value() instanceof RecordValue.Heartbeat heartbeat
+                                && (isOlder(heartbeat) || hasOlderDaemon()))) {
+            return;
+        }
+        olderDaemonUntilMs = view.heartbeats().values().stream()
+                .filter(MarkPolicy::isOlder)
+                .mapToLong(heartbeat -> heartbeat.atMs() + GONE_AFTER.toMillis())
+                .max()
+                .orElse(Long.MIN_VALUE);
+    }
+
+    private static boolean isOlder(RecordValue.Heartbeat heartbeat) {
+        return !heartbeat.requests().contains(MarkSettings.CAPABILITY);
+    }
+
+    /** Takes a mirror's settings; empty if the mirror is deleted or its settings are unusable, so that its stops write the mark. */
+    void configure(String mirror, Optional<MirrorSettings> settings) {
+        settings.flatMap(present -> selection(mirror, present))
+                .ifPresentOrElse(selection -> byMirror.put(mirror, selection), () -> byMirror.remove(mirror));
+    }
+
+    private static Optional<Selection> selection(String mirror, MirrorSettings settings) {
+        MarkSettings marks = settings.marks();
+        try {
+            return Optional.of(
+                    new Selection(marks.stateLogs(), TopicPatterns.parse(marks.topics()), settings.topicNames()));
+        } catch (BadPatternException e) {
+            LOG.warn(
+                    "mirror {}: stops write the mark until pattern '{}' of {} is corrected: {}",
+                    mirror,
+                    e.pattern(),
+                    MarkSettings.TOPICS,
+                    e.why());
+            return Optional.empty();
+        }
+    }
+
+    /** Either cluster's name selects a topic, because a reverse mirror gets the same setting. */
+    boolean selects(MirrorPartition partition, boolean stateLog) {
+        Selection selection = byMirror.get(partition.id().mirror());
+        return selection != null
+                && ((stateLog && selection.stateLogs())
+                        || selection.topics().matches(partition.topic())
+                        || selection
+                                .names()
+                                .source(partition.topic())
+                                .filter(selection.topics()::matches)
+                                .isPresent());
+    }
+
+    /** An older daemon that finds a partition open would record a mark at LMO without checking the log. */
+    boolean hasOlderDaemon() {
+        return nowMs.getAsLong() < olderDaemonUntilMs;
+    }
+}

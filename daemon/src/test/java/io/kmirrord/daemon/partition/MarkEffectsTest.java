@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.daemon.fake.FakeBatch;
+import io.kmirrord.daemon.fake.FakeBridge;
+import io.kmirrord.statemachine.Effect;
+import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.Event;
+import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class MarkEffectsTest {
+    private static final long LMO = 60;
+    private static final long OMITTED = LMO - 1;
+    private static final long NOW_MS = 100_000_000;
+    private static final int ATTRIBUTES = 21;
+    private static final int PRODUCER_ID = 43;
+    private static final EffectId ID = new EffectId(1, 1 << 20, 7);
+    private static final MirrorPartition PARTITION =
+            new MirrorPartition(new PartitionId("west", new UUID(1, 2), 0), "west.log");
+    private static final Response STATE_LOG = new Response.StopFacts(0, LMO, true, true, false);
+    private static final Response LAGGING = new Response.StopFacts(0, LMO, true, false, false);
+    private static final Response ORDINARY = new Response.StopFacts(0, LMO, false, true, false);
+
+    private final FakeBridge bridge = new FakeBridge();
+    private final MarkPolicy policy = new MarkPolicy(() -> NOW_MS);
+    private final Deque<Object> responses = new ArrayDeque<>();
+    private final ByteBuffer lastBatch =
+            ByteBuffer.wrap(FakeBatch.of(LMO - 1, 1, 5).bytes());
+    private final MarkEffects marks = new MarkEffects(bridge, policy, MarkEffects.PATIENCE);
+
+    @BeforeEach
+    void defaults() {
+        configure(Map.of());
+        policy.daemons(new StateView(), List.of());
+        bridge.rule(request -> request instanceof Request.DescribeStop
+                ? responses.remove()
+                : request instanceof Request.Read ? new Response.Records(LMO, LMO, lastBatch) : null);
+    }
+
+    private void configure(Map<String, String> more) {
+        Map<String, String> config = new HashMap<>(more);
+        config.put("source.bootstrap.servers", "127.0.0.1:1");
+        policy.configure("west", MirrorSettings.usable(config));
+    }
+
+    private long put(Object... described) {
+        responses.clear();
+        responses.addAll(List.of(described));
+        bridge.log(PARTITION.bridgeId()).end(LMO);
+        long mark = ((Event.MarkPut)
+                        marks.put(PARTITION, new Effect.PutMark(ID, LMO)).join())
+                .offset();
+        assertThat(bridge.log(PARTITION.bridgeId()).end()).isEqualTo(mark + 1);
+        return mark;
+    }
+
+    @Test
+    void onlyStateLogsOmitTheMarkByDefault() {
+        assertThat(put(STATE_LOG)).isEqualTo(OMITTED);
+        assertThat(put(ORDINARY)).isEqualTo(LMO);
+        configure(Map.of("unmarked.state.logs", "false"));
+        assertThat(put(STATE_LOG)).isEqualTo(LMO);
+    }
+
+    @Test
+    void theSettingSelectsByEitherName() {
+        Map.of("west.log", OMITTED, "l.*", OMITTED, "other", LMO, "(", LMO).forEach((pattern, mark) -> {
+            configure(Map.of("unmarked.topics", pattern, "topic.prefix", "west."));
+            assertThat(put(ORDINARY)).as(pattern).isEqualTo(mark);
+        });
+    }
+
+    @Test
+    void emptyAndTransactionalLogsGetTheMark() {
+        assertThat(put(new Response.StopFacts(LMO, LMO, true, true, false))).isEqualTo(LMO);
+        assertThat(put(new Response.StopFacts(0, LMO + 1, true, true, true))).isEqualTo(LMO);
+        lastBatch.putShort(ATTRIBUTES, (short) 0x30).putLong(PRODUCER_ID, 7);
+        assertThat(put(STATE_LOG)).isEqualTo(LMO);
+    }
+
+    @Test
+    void anOlderBridgeWritesTheMark() {
+        assertThat(put(new BridgeException(ErrorCode.INVALID_REQUEST, 32, "unknown")))
+                .isEqualTo(LMO);
+    }
+
+    @Test
+    void anOlderDaemonRequiresTheMarkUntilItIsGone() {
+        Map.of(NOW_MS, LMO, NOW_MS - Duration.ofHours(2).toMillis(), OMITTED).forEach((atMs, mark) -> {
+            StateView view = new StateView();
+            StateRecord heartbeat =
+                    new StateRecord(new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "h", "0.3.0", true, atMs));
+            view.apply(heartbeat);
+            policy.daemons(view, List.of(heartbeat));
+            assertThat(put(STATE_LOG)).isEqualTo(mark);
+        });
+    }
+
+    @Test
+    void anOmissionWaitsForTheReplicas() {
+        assertThat(put(LAGGING, STATE_LOG)).isEqualTo(OMITTED);
+        assertThat(responses).isEmpty();
+
+        responses.add(LAGGING);
+        assertThat(new MarkEffects(bridge, policy, Duration.ZERO).put(PARTITION, new Effect.PutMark(ID, LMO)))
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("min.insync.replicas");
+    }
+
+    @Test
+    void onlyAControlBatchOrAnExpiredOffsetPassesForTheMark() {
+        Map.of(
+                        STATE_LOG,
+                        OMITTED,
+                        new Response.StopFacts(0, LMO + 1, true, true, false),
+                        OMITTED,
+                        new Response.StopFacts(0, LMO + 1, true, true, true),
+                        -1L,
+                        new Response.StopFacts(LMO + 1, LMO + 1, true, true, false),
+                        -1L)
+                .forEach((log, mark) -> {
+                    responses.add(log);
+                    assertThat(marks.find(PARTITION, new Effect.FindMark(ID, LMO)))
+                            .isCompletedWithValue(new Event.MarkPut(ID, mark));
+                });
+    }
+}
