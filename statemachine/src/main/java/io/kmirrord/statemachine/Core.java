@@ -41,7 +41,13 @@ public record Core(
 
     /** The next generation, which knows how the one before ended. */
     Core reborn(Position lastStop) {
-        Memory fresh = Memory.beginning(lastStop.isKnown() ? lastStop : null)
+        Position remembered = new Position(
+                lastStop.sourceClusterId(),
+                lastStop.lme(),
+                lastStop.lmo(),
+                memory.mirroredBelowEpoch(lastStop.stopEpoch()),
+                lastStop.contactMs());
+        Memory fresh = Memory.beginning(lastStop.isKnown() ? remembered : null)
                 .withChosenStart(memory.chosenStart())
                 .withReversedStart(memory.reversedStart())
                 .withAnchor(memory.anchor());

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param touch what was done to the log
  * @param sourceClusterId cluster read by this generation, null until first read
- * @param lastStop stop of the generation before, null if none is known
+ * @param lastStop stop of the generation before, with the stop epoch of the last one that replicated; null if none is known
  * @param plannedCut a cut whose barrier was not reached yet
  * @param failures consecutive ones, 0 after progress
  * @param contactMs when the copy last held all that the source had, or up to 20 minutes earlier; negative: it never did since
@@ -78,6 +78,11 @@ public record Memory(
                 Anchor.NONE,
                 0,
                 -1);
+    }
+
+    /** See {@link Recorded#mirroredBelowEpoch}; {@code stopEpoch} is that of this generation. */
+    int mirroredBelowEpoch(int stopEpoch) {
+        return touch == Touch.MIRRORED ? stopEpoch : lastStop == null ? -1 : lastStop.stopEpoch();
     }
 
     boolean claimsCopy() {

@@ -71,9 +71,9 @@ public record Recorded(
         return position != null && mark >= 0 && mark < position.lmo();
     }
 
-    /** Returns the stop epoch if this generation has replicated, which puts it above its source's leader epoch; else -1. */
+    /** Returns the stop epoch of the last generation that replicated, which is above its source's leader epoch; -1 if none did. */
     public int mirroredBelowEpoch() {
-        return memory.touch() == Touch.MIRRORED ? stopEpoch : -1;
+        return memory.mirroredBelowEpoch(stopEpoch);
     }
 
     /** The same of a log that is not known to be a copy: it is prepared first. */

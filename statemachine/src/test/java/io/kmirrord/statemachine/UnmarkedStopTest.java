@@ -40,9 +40,20 @@ final class UnmarkedStopTest {
         assertThat(walk.last().effects()).containsExactly(new Effect.FindMark(walk.id(), 60));
         assertThat(walk.result(id -> new Event.MarkPut(id, 59)).recorded().openedAt())
                 .isEqualTo(60);
-        assertThat(walk.recorded().mirroredBelowEpoch())
-                .as("its epoch says nothing about the source")
-                .isEqualTo(-1);
+        }
+
+@Test
+void stopsThatChangedNothingKeepTheOrderOfTheClusters() {
+Walk walk = Walk.stopped();
+for (int generation = 2; generation <= 4; generation++) {
+int stopEpoch = generation * E;
+DesiredState stop = Walk.desired(generation, 1, Desired.STOPPED);
+walk.request(stop).lead(stopEpoch, stop).result(id -> new Event.FencePut(id, stopEpoch)).result(id -> new Event.HighWatermarkReached(id, 60, 5))
+.result(Event.PartitionOpened::new).result(id -> new Event.MarkPut(id, 59));
+
+assertThat(walk.recorded().stopEpoch()).isEqualTo(stopEpoch);
+assertThat(walk.recorded().mirroredBelowEpoch()).isEqualTo(E);
+}
     }
 
     @Test

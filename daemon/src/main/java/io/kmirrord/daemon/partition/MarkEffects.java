@@ -2,6 +2,8 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.protocol.RecordBatches;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class MarkEffects {
     private static final Logger LOG = LoggerFactory.getLogger(MarkEffects.class);
 
-    /** How long followers get to confirm the log end offset before the stop is retried. */
+    /** How long followers get to confirm the log end offset, and the bridge to describe the log. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final long POLL_MS = 100;
@@ -29,7 +31,7 @@ final class MarkEffects {
     private enum Decision {
         WRITE,
         OMIT,
-        AWAIT_REPLICAS
+        RETRY
     }
 
     private final BridgeClient bridge;
@@ -53,16 +55,14 @@ final class MarkEffects {
     }
 
     private CompletableFuture<Event> put(MirrorPartition partition, Effect.PutMark effect, long deadlineNs) {
+        boolean last = System.nanoTime() - deadlineNs >= 0;
         return describe(partition, effect.id(), effect.lmo())
                 .thenCompose(log -> decide(partition, effect.lmo(), log))
-                .exceptionally(problem -> fallBack(
-                        partition,
-                        "the storage bridge is older than 0.4.0 or cannot describe the log",
-                        Problems.text(Problems.unwrap(problem))))
+                .exceptionally(problem -> failed(partition, Problems.unwrap(problem), last))
                 .thenCompose(decision -> switch (decision) {
                     case WRITE -> local.putMark(partition, effect.id());
                     case OMIT -> CompletableFuture.completedFuture(new Event.MarkPut(effect.id(), effect.lmo() - 1));
-                    case AWAIT_REPLICAS -> retry(partition, effect, deadlineNs);
+                    case RETRY -> retry(partition, effect, deadlineNs, last);
                 });
     }
 
@@ -75,7 +75,7 @@ final class MarkEffects {
                     fallBack(partition, "a daemon is older than 0.4.0", "`mirrorctl describe` lists the versions"));
         }
         if (!log.replicated()) {
-            return CompletableFuture.completedFuture(Decision.AWAIT_REPLICAS);
+            return CompletableFuture.completedFuture(Decision.RETRY);
         }
         // No transaction is open, so a transactional log ends with a marker, which its readers must already skip.
         return local.readIfLocal(partition, lmo - 1, 1)
@@ -83,6 +83,17 @@ final class MarkEffects {
                                 .anyMatch(batch -> batch.isControl() && batch.producerId() >= 0)
                         ? Decision.WRITE
                         : Decision.OMIT);
+    }
+
+    /** A mark is permanent, so a failure is retried first. An older bridge rejects the request as invalid. */
+    private Decision failed(MirrorPartition partition, Throwable problem, boolean last) {
+        boolean invalid = problem instanceof BridgeException rejected && rejected.code() == ErrorCode.INVALID_REQUEST;
+        return invalid || last
+                ? fallBack(
+                        partition,
+                        "the storage bridge is older than 0.4.0 or cannot describe the log",
+                        Problems.text(problem))
+                : Decision.RETRY;
     }
 
     private Decision fallBack(MirrorPartition partition, String cause, String detail) {
@@ -96,8 +107,9 @@ final class MarkEffects {
     }
 
     /** The mark would have to wait for the same replicas. */
-    private CompletableFuture<Event> retry(MirrorPartition partition, Effect.PutMark effect, long deadlineNs) {
-        if (System.nanoTime() - deadlineNs >= 0) {
+    private CompletableFuture<Event> retry(
+            MirrorPartition partition, Effect.PutMark effect, long deadlineNs, boolean last) {
+        if (last) {
             return CompletableFuture.failedFuture(new EffectFailure(
                     FailureCode.NOT_ENOUGH_REPLICAS,
                     "the ISR is below min.insync.replicas, or one of its replicas has not fetched at offset "

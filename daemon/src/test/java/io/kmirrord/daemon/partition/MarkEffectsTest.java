@@ -146,4 +146,14 @@ final class MarkEffectsTest {
                             .isCompletedWithValue(new Event.MarkPut(ID, mark));
                 });
     }
+
+    @Test
+    void onlyALastingFailureCausesAMark() {
+        BridgeException overloaded = new BridgeException(ErrorCode.OVERLOADED, "retry later");
+        assertThat(put(overloaded, STATE_LOG)).isEqualTo(OMITTED);
+
+        responses.add(overloaded);
+        assertThat(new MarkEffects(bridge, policy, Duration.ZERO).put(PARTITION, new Effect.PutMark(ID, LMO)))
+                .isCompletedWithValue(new Event.MarkPut(ID, LMO));
+    }
 }
