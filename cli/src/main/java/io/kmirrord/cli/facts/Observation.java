@@ -81,7 +81,9 @@ public record Observation(
             }
         }
         return new Evidence(partitions, facts.notSynced(), coordinated(), nodes(), new Evidence.NotListed(NOT_QUERIED))
-                .only(wanted);
+                .only(wanted)
+                .withoutOutdatedItems(name ->
+                        !topics.getOrDefault(name, DestinationTopic.HIDDEN).isHidden());
     }
 
     /** Returns the newest report of a partition, null if there is none. */

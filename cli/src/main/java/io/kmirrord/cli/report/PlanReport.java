@@ -205,8 +205,9 @@ public record PlanReport(
     private List<String> findingsAndWarnings() {
         List<String> lines = new ArrayList<>(MoveFinding.lines(findings));
         if (findings.stream().anyMatch(MoveFinding::blocks)) {
-            lines.add("what to do: follow the advice of `mirrorctl describe " + mirror
-                    + "`, select the other topics with --topics, or name the findings with --accept");
+            lines.add(
+                    "what to do: follow the advice of `mirrorctl describe " + mirror
+                            + "`, or select the other topics with --topics; --accept overrides a finding if its topics are replicating");
         }
         notes.forEach(warning -> lines.add("warning: " + warning));
         return lines;

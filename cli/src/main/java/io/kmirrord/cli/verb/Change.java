@@ -70,7 +70,7 @@ record Change(
     int run(Destination destination, Function<StateView, Plan> decide) {
         var plan = destination.readToEnd(decide);
         if (options.dryRun()) {
-            return verb.print(unawaited(plan, Phase.DRY_RUN, Map.of()));
+            return verb.print(unawaited(plan, Phase.DRY_RUN, Map.of()).report());
         }
         write(destination, plan);
         if (!options.waits()) {
@@ -115,7 +115,8 @@ record Change(
     }
 
     int acknowledged(Destination destination, Plan plan, Map<String, String> details) {
-        return verb.print(finish(destination, plan, unawaited(plan, Phase.ACKNOWLEDGED, details), Map.of()));
+        Opening.Result written = unawaited(plan, Phase.ACKNOWLEDGED, details);
+        return verb.print(finish(destination, plan, written.report(), written.recorded()));
     }
 
     /**
@@ -193,9 +194,9 @@ record Change(
                         mirror, false, reason, verb.context().clock().millis(), details)));
     }
 
-    private ChangeReport unawaited(Plan plan, Phase phase, Map<String, String> details) {
+    private Opening.Result unawaited(Plan plan, Phase phase, Map<String, String> details) {
         ChangeReport report = report(plan, phase, List.of(), details);
-        return opening == null ? report : opening.preview(report);
+        return opening == null ? new Opening.Result(report, Map.of()) : opening.preview(report);
     }
 
     private ChangeReport report(Plan plan, Phase phase, List<PartitionResult> results, Map<String, String> details) {

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.plan.Texts;
@@ -102,8 +103,14 @@ final class FailbackCommand extends MirrorVerb {
     private List<MoveFinding> ofReverseMirror(Destination returned, ChangeReport started) {
         Set<String> names =
                 started.partitions().stream().map(PartitionResult::topic).collect(Collectors.toSet());
-        return new MoveCheck(this, returned, started.mirror(), Move.FAILBACK, names::contains, clusters.accept.names())
-                .findings().stream().map(MoveFinding::afterChange).toList();
+        MirrorSnapshot facts = returned.read(view -> MirrorSnapshot.of(view, started.mirror()));
+        MoveCheck check = new MoveCheck(
+                this, returned, started.mirror(), Move.FAILBACK, names::contains, clusters.accept.names());
+        return check
+                .findings(Snapshot.despiteErrors(this, returned, facts, names::contains, heartbeats(returned)))
+                .stream()
+                .map(MoveFinding::afterChange)
+                .toList();
     }
 
     /**

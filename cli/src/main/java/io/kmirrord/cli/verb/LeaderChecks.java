@@ -42,7 +42,7 @@ final class LeaderChecks {
     /** Keeps a request, its outcome and the bridge's description far below their size limits. */
     private static final int MAX_PARTITIONS = 500;
 
-    /** After this time, the leaders are looked up again. It doubles whenever a response is missing. */
+    /** After this time, the leaders are looked up again. It doubles whenever a response is missing, up to the timeout. */
     private static final Duration FIRST_ROUND = Duration.ofSeconds(5);
 
     private static final String INTERRUPTED =
@@ -58,6 +58,7 @@ final class LeaderChecks {
 
     private final Set<Integer> olderNodes = new TreeSet<>();
     private Duration round = FIRST_ROUND;
+    private long endNs;
 
     private record Batch(int node, List<PartitionId> partitions) {}
 
@@ -82,11 +83,12 @@ final class LeaderChecks {
                 pending.put(new PartitionId(facts.mirror(), topicId, result.partition()), result);
             }
         }
+        endNs = System.nanoTime() + timeout.toNanos();
         try {
-            if (!check(topics) && !timeout.isZero()) {
+            if (!check(topics) && !left().isNegative()) {
                 verb.note(report.verb() + " " + facts.mirror() + ": stopped; waiting for the leaders of "
                         + Plural.of(pending.size(), "partition") + " to confirm that they accept writes");
-                verb.waiter(destination, timeout, INTERRUPTED)
+                verb.waiter(destination, left(), INTERRUPTED)
                         .until(
                                 () -> check(destination.topics(pending.values().stream()
                                         .map(PartitionResult::topic)
@@ -136,8 +138,20 @@ final class LeaderChecks {
                         outcome -> false,
                         Requests.Cleanup.OUTCOME);
         outcomes.forEach((index, outcome) -> take(batches.get(index), outcome));
-        round = outcomes.size() < batches.size() ? round.multipliedBy(2) : round;
+        Duration next = outcomes.size() < batches.size() ? round.multipliedBy(2) : round;
+        round = next.compareTo(left()) < 0 ? next : FIRST_ROUND;
+        if (!awaitsLeaders) {
+            // A daemon gets one request however silent it is, because only this host's clock may make it look so.
+            Heartbeats now = verb.heartbeats(destination);
+            batches.stream()
+                    .filter(batch -> !now.problem(batch.node()).isEmpty())
+                    .forEach(batch -> batch.partitions().forEach(pending::remove));
+        }
         return pending.isEmpty();
+    }
+
+    private Duration left() {
+        return Duration.ofNanos(endNs - System.nanoTime());
     }
 
     /** Returns the nodes that may confirm a partition, and records why it is not confirmed unless one of them does. */

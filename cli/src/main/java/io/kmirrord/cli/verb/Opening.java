@@ -8,6 +8,7 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.Goal;
+import io.kmirrord.cli.plan.MissingTopics;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.GoalStatus;
@@ -49,13 +50,18 @@ record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbeats) {
     static Opening before(MoveCheck check) {
         return new Opening(
                 check,
-                check.destination().read(view -> MirrorSnapshot.of(view, check.mirror())),
+                check.destination().read(view -> {
+                    MirrorSnapshot facts = MirrorSnapshot.of(view, check.mirror());
+                    return check.move() == Move.FAILOVER ? MissingTopics.recalled(view, facts) : facts;
+                }),
                 check.verb().heartbeats(check.destination()));
     }
 
     /** Adds the findings to the report of a command that does not wait. */
-    ChangeReport preview(ChangeReport report) {
-        return withFindings(report, Snapshot.atHand(check.destination(), before, check.selected(), heartbeats));
+    Result preview(ChangeReport report) {
+        Observation seen =
+                Snapshot.despiteErrors(check.verb(), check.destination(), before, check.selected(), heartbeats);
+        return new Result(withFindings(report, seen), MissingTopics.details(check.evidence(seen)));
     }
 
     /** Completes the report of a command that has waited for its goals. */
@@ -63,25 +69,47 @@ record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbeats) {
         Destination destination = check.destination();
         MirrorSnapshot after = destination.read(view -> MirrorSnapshot.of(view, check.mirror()));
         Map<String, RecordValue.SyncReport> reports = MirrorReports.union(before.notSynced(), after.notSynced());
-        Observation seen = Snapshot.atHand(destination, after.withReports(reports), check.selected(), heartbeats);
+        Observation seen = Snapshot.despiteErrors(check.verb(), destination, after, check.selected(), heartbeats);
         ChangeReport report = new LeaderChecks(check.verb(), destination, after, awaitsLeaders)
                 .confirm(
-                        withMissingTopics(waited),
+                        withMissingTopics(withoutMovedTopics(waited)),
                         seen.topics(),
                         waited.phase() == ChangeReport.Phase.ENDED ? timeout : Duration.ZERO);
-        report = withFindings(report, seen.with(before.withReports(reports)));
+        Observation atStop = seen.with(before.withReports(reports));
+        report = withFindings(report, atStop);
         if (goals.isEmpty()) {
             return new Result(report, Map.of());
         }
         Set<String> topics =
                 report.partitions().stream().map(PartitionResult::topic).collect(Collectors.toSet());
-        Evidence evidence = check.evidence(seen);
-        Evidence counted = evidence.with(
-                evidence.partitions().stream()
-                        .filter(one -> topics.contains(one.topic()))
-                        .toList(),
-                evidence.coverage());
-        return withDetails(report, StopDetails.of(after, goals, counted), topics);
+        Evidence known = check.evidence(atStop);
+        StopDetails stopped = StopDetails.of(
+                after, goals, known.with(seen.evidence(topics::contains).partitions(), known.coverage()));
+        return withDetails(report, stopped, topics, MissingTopics.details(known));
+    }
+
+    /** Leaves out the topics that another mirror has started since this one stopped them: they are meant to be fenced. */
+    private ChangeReport withoutMovedTopics(ChangeReport report) {
+        Set<String> moved = check.destination()
+                .read(view -> view.mirrors().stream()
+                        .filter(mirror -> !mirror.equals(check.mirror()))
+                        .flatMap(mirror -> view.topics(mirror).values().stream())
+                        .filter(topic -> topic.state() != Desired.STOPPED)
+                        .map(StateView.DesiredTopic::topic)
+                        .collect(Collectors.toCollection(HashSet::new)));
+        moved.retainAll(before.topics().values().stream()
+                .filter(one -> one.state() == Desired.STOPPED)
+                .map(StateView.DesiredTopic::topic)
+                .filter(check.selected())
+                .collect(Collectors.toSet()));
+        return moved.isEmpty()
+                ? report
+                : report.withPartitions(report.partitions().stream()
+                                .filter(one -> !moved.contains(one.topic()))
+                                .toList())
+                        .with(
+                                List.of("stopped earlier, and now read-only in another mirror: " + Texts.some(moved)),
+                                Map.of());
     }
 
     /** A plain stop is also how the operator takes a missing topic out of the mirror, so it only names them. */
@@ -136,9 +164,11 @@ record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbeats) {
                 .collect(Collectors.toSet());
     }
 
-    private Result withDetails(ChangeReport report, StopDetails stopped, Set<String> topics) {
+    private Result withDetails(
+            ChangeReport report, StopDetails stopped, Set<String> topics, Map<String, String> missing) {
         Map<String, String> shown = new TreeMap<>();
         Map<String, String> recorded = new TreeMap<>(stopped.details());
+        recorded.putAll(missing);
         Map<String, String> bounds = Map.of();
         // The other moves compare with the source, and report their own result.
         if (check.move() == Move.FAILOVER) {

@@ -11,6 +11,7 @@ import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
@@ -82,12 +83,7 @@ final class PromoteCommand extends MirrorVerb {
                         destination,
                         "waits until the replication lag is zero, then stops replication and makes these topics writable on the"
                                 + " destination: " + Texts.some(names));
-                long generation = catchUp(destination, plan, stamp, timeout.plus(plan.quiet()));
-                names = destination.readToEnd(view -> plan.topics(view, generation));
-                // Topics that were started since the comparison are not stopped, and the result names them.
-                Set<String> later = new HashSet<>(destination.read(view -> plan.topics(view, Long.MAX_VALUE)));
-                names.forEach(later::remove);
-                requireUnblocked(check.without(later), stamp);
+                names = awaitReady(check, plan, stamp, timeout);
             }
             Set<String> compared = Set.copyOf(names);
             Stamp stopped = stamp.at(context().clock().millis());
@@ -104,6 +100,25 @@ final class PromoteCommand extends MirrorVerb {
                             Opening.before(check))
                     .run(destination, view -> stop.decide(view, stopped, compared));
         }
+    }
+
+    /** Returns the topics to stop, once they have caught up and no finding blocks them. */
+    private List<String> awaitReady(MoveCheck check, PromotePlan plan, Stamp stamp, Duration timeout) {
+        Destination destination = check.destination();
+        Duration wait = timeout.plus(plan.quiet());
+        long generation = catchUp(destination, plan, stamp, stamp.operationId(), wait);
+        List<String> names = destination.readToEnd(view -> plan.topics(view, generation));
+        // Topics that were started since the comparison are not stopped, and the result names them.
+        Set<String> later = new HashSet<>(destination.read(view -> plan.topics(view, Long.MAX_VALUE)));
+        names.forEach(later::remove);
+        MoveCheck compared = check.without(later);
+        if (compared.findings().stream().anyMatch(MoveFinding::blocks)) {
+            requireUnblocked(compared, stamp);
+            // The source may have been written during that wait.
+            catchUp(destination, plan, stamp, stamp.operationId() + ".again", wait);
+            requireUnblocked(compared, stamp);
+        }
+        return names;
     }
 
     /** Runs after the comparison, which has renewed the reports. */
@@ -137,13 +152,13 @@ final class PromoteCommand extends MirrorVerb {
     }
 
     /** Returns once the destination has everything, with the highest generation of the topics that were compared. */
-    private long catchUp(Destination destination, PromotePlan plan, Stamp stamp, Duration wait) {
+    private long catchUp(Destination destination, PromotePlan plan, Stamp stamp, String requestId, Duration wait) {
         Change carried = new Change(this, change, VERB, mirror, stamp);
         Requests requests = new Requests(this, destination, mirror, wait);
         // The confirmation may have taken long: the coordinator's time starts now.
         long expiresMs = requests.expiresMs();
         RecordKey.Request key = requests.send(
-                stamp.operationId(),
+                requestId,
                 plan.request(PromotionCheck.BEFORE_STOP, expiresMs),
                 stamp.operation(mirror, VERB, destination.readToEnd(view -> plan.topics(view, Long.MAX_VALUE))));
         RecordValue.Outcome outcome = requests.require(

@@ -6,6 +6,7 @@ import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -80,6 +82,24 @@ final class Snapshot {
                 topics,
                 minInSync(destination, topics),
                 destination.brokers());
+    }
+
+    /** As {@link #atHand}, where a failed request must not prevent a change or hide its result: the topics are then unknown. */
+    static Observation despiteErrors(
+            ClusterVerb verb,
+            Destination destination,
+            MirrorSnapshot facts,
+            Predicate<String> wanted,
+            Heartbeats heartbeats) {
+        try {
+            return atHand(destination, facts, wanted, heartbeats);
+        } catch (CliException e) {
+            verb.note("warning: the destination's topics cannot be described: " + e.detail());
+            Map<String, DestinationTopic> unknown = new TreeMap<>();
+            facts.topics().keySet().forEach(name -> unknown.put(name, DestinationTopic.HIDDEN));
+            return new Observation(
+                    facts, destination.progressAtHand(facts.mirror(), wanted), heartbeats, unknown, Map.of(), Set.of());
+        }
     }
 
     /** With every replica in sync, no setting can put a partition below its minimum. */

@@ -4,7 +4,7 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
@@ -14,7 +14,6 @@ import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.rpo.RpoEffects;
-import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Set;
@@ -78,14 +77,8 @@ class StopCommand extends DesiredStateCommand {
     /** Uses only the daemons' last reports: a failover waits neither for the source nor for a coordinator. */
     static Figure loss(MirrorVerb verb, Destination destination, Set<String> topics) {
         MirrorSnapshot facts = destination.read(view -> MirrorSnapshot.of(view, verb.mirror));
-        try {
-            return Figure.of(
-                    StopDetails.loss(Snapshot.atHand(destination, facts, topics::contains, verb.heartbeats(destination))
-                            .evidence(topics::contains)));
-        } catch (CliException e) {
-            // A figure for the prompt must not prevent the failover.
-            verb.note("warning: the loss cannot be estimated: " + e.detail());
-            return Figure.of(new Quantity.Unknown(e.detail()));
-        }
+        Observation seen =
+                Snapshot.despiteErrors(verb, destination, facts, topics::contains, verb.heartbeats(destination));
+        return Figure.of(StopDetails.loss(seen.evidence(topics::contains)));
     }
 }

@@ -54,6 +54,7 @@ public final class FakeCluster {
     public @Nullable Set<String> liveGroups = Set.of();
 
     public Runnable beforeListingGroups = () -> {};
+    public Runnable beforeListingBrokers = () -> {};
 
     /** Groups whose offsets cannot be read. */
     public Set<String> deniedGroups = Set.of();
@@ -197,6 +198,7 @@ public final class FakeCluster {
 
         @Override
         public Set<Integer> brokers() {
+            beforeListingBrokers.run();
             return brokers;
         }
 

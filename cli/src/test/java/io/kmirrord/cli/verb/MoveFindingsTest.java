@@ -8,7 +8,9 @@ import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Leaders;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
+import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.Coordinated;
@@ -103,8 +105,45 @@ final class MoveFindingsTest {
         assertThat(run(ExitCode.OK, "failover west --topics users")).doesNotContain("a_b");
         assertThat(run(ExitCode.OK, "failover west --dry-run")).contains("incomplete: TOPIC_MISSING (a_b)");
         cluster.state.also(record -> List.of(new StateRecord(missing.key(), null)));
-        assertThat(run(ExitCode.PARTIAL, "failover west"))
-                .contains("incomplete: TOPIC_MISSING (a_b)", "loss: at least 50 records");
+        for (int time = 0; time < 2; time++) {
+            assertThat(run(ExitCode.PARTIAL, "failover west"))
+                    .contains("incomplete: TOPIC_MISSING (a_b)", "loss: at least 50 records");
+        }
+        run(ExitCode.OK, "config west --add-exclude a_b");
+        run(ExitCode.OK, "failover west");
+    }
+
+    @Test
+    void aTopicThatWasStartedSinceDiscoveryCountedItIsNotLost() {
+        cluster.state.seed(
+                report(Coordinated.DISCOVERY, new Skipped("topic", "users", "NOT_CREATED", "is rejected", 50L)));
+        assertThat(run(ExitCode.OK, "failover west")).contains("loss: at least 0 records");
+    }
+
+    @Test
+    void aTopicThatAnotherMirrorHasStartedSinceItsStopIsOnlyNamed() {
+        run(ExitCode.OK, "stop west --topics users");
+        cluster.state.seed(Samples.mirror("north", "users"), Samples.desired("north", "users", Desired.MIRRORING));
+        assertThat(run(ExitCode.OK, "failover west")).contains("all 2 partitions are done", "in another mirror: users");
+    }
+
+    @Test
+    void aFailedRequestToTheBrokersHidesNoResult() {
+        cluster.beforeListingBrokers = () -> {
+            throw CliError.UNREACHABLE.with("no response");
+        };
+        assertThat(run(ExitCode.OK, "failover west"))
+                .contains("all 3 partitions are done", "cannot be described", "loss: at least 0");
+    }
+
+    @Test
+    void aPromotionComparesAgainAfterItWaitedForAFinding() {
+        cluster.topics.put("users", Samples.facts("users", -1));
+        cluster.beforeListingBrokers = () -> cluster.topics.put("users", Samples.facts("users", 1));
+        run(ExitCode.OK, "promote west");
+        assertThat(VerbFixture.values(cluster, PromotionCheck.class))
+                .extracting(PromotionCheck::afterStop)
+                .containsExactly(false, false, true);
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -235,6 +236,13 @@ final class VerbsIT {
         @Override
         public void changed(StateView view, List<StateRecord> records) {
             for (var record : records) {
+                if (record.key() instanceof RecordKey.Request request
+                        && record.value() instanceof DaemonRequest.WriteCheck check) {
+                    // The command waits for this write.
+                    CompletableFuture<Void> unused = writer.write(List.of(new StateRecord(
+                            new RecordKey.RequestOutcome("west", request.requestId()),
+                            new RecordValue.Outcome(true, "checked", check.nodeId(), 0, Map.of()))));
+                }
                 if (record.key() instanceof RecordKey.MirrorTopic desired
                         && record.value() instanceof RecordValue.MirrorTopic value
                         && value.desired() == Desired.STOPPED) {

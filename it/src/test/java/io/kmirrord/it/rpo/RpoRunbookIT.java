@@ -7,6 +7,7 @@ import static io.kmirrord.it.rpo.LinkedSites.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
@@ -170,11 +171,9 @@ final class RpoRunbookIT {
         Records.create(pair.west(), "bills", 2, 1);
         assertThat(pair.write("west", "bills")).isEqualTo(ACCEPTED);
         awaitFinding("east", "RPO_NOT_IN_FORCE");
-        assertThat(pair.on("east", "failover second --yes")
-                        .path("details")
-                        .path(RpoEffects.UNPROVEN)
-                        .asText())
-                .isEqualTo("west.bills");
+        awaitFinding("east", "TOPIC_MISSING");
+        assertThat(pair.sites().run(ExitCode.PARTIAL, "--cluster east failover second --yes"))
+                .contains(RpoEffects.UNPROVEN + ": west.bills\n", "incomplete: TOPIC_MISSING (west.bills)");
     }
 
     @Test

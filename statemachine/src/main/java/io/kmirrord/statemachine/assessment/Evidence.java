@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.assessment;
 
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -9,7 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,19 +68,8 @@ public record Evidence(
 
     /** Returns the evidence about the topics with matching names. Skipped topics that a report does not name stay counted. */
     public Evidence only(Predicate<String> wanted) {
-        Map<String, RecordValue.SyncReport> narrowed = new HashMap<>();
-        reports.forEach((subject, report) -> {
-            List<Skipped> kept = new ArrayList<>();
-            Map<String, Integer> counts = new HashMap<>(report.counts());
-            for (Skipped one : report.skipped()) {
-                if (topicOf(one).filter(wanted.negate()).isPresent()) {
-                    counts.computeIfPresent(one.reason(), (reason, count) -> count - 1);
-                } else {
-                    kept.add(one);
-                }
-            }
-            narrowed.put(subject, new RecordValue.SyncReport(kept, counts, report.atMs()));
-        });
+        Map<String, RecordValue.SyncReport> narrowed =
+                reportsWithout(one -> topicOf(one).filter(wanted.negate()).isPresent());
         Coverage rest = coverage instanceof Listed
                 ? new Listed(unmirrored().stream()
                         .filter(one -> wanted.test(one.topic()))
@@ -88,6 +81,43 @@ public record Evidence(
                 coordinated,
                 nodes,
                 rest);
+    }
+
+    /**
+     * Returns this without the topics that discovery counted as missing, and that have been started since.
+     *
+     * @param described whether a topic was found on the destination for this evidence
+     */
+    public Evidence withoutOutdatedItems(Predicate<String> described) {
+        Set<String> replicated = partitions.stream()
+                .filter(one -> one.isActive()
+                        && one.state() == StateName.MIRRORING
+                        && !one.local().deleted())
+                .map(PartitionEvidence::topic)
+                .filter(described)
+                .collect(Collectors.toSet());
+        // Discovery can notice a recreated source topic before its partitions fail.
+        Predicate<Skipped> outdated = one -> one.offsets() != null
+                && replicated.contains(one.name())
+                && !one.reason().equals(SourceSurvey.SOURCE_TOPIC_RECREATED);
+        return new Evidence(partitions, reportsWithout(outdated), coordinated, nodes, coverage);
+    }
+
+    private Map<String, RecordValue.SyncReport> reportsWithout(Predicate<Skipped> removed) {
+        Map<String, RecordValue.SyncReport> narrowed = new HashMap<>();
+        reports.forEach((subject, report) -> {
+            List<Skipped> kept = new ArrayList<>();
+            Map<String, Integer> counts = new HashMap<>(report.counts());
+            for (Skipped one : report.skipped()) {
+                if (removed.test(one)) {
+                    counts.computeIfPresent(one.reason(), (reason, count) -> count - 1);
+                } else {
+                    kept.add(one);
+                }
+            }
+            narrowed.put(subject, new RecordValue.SyncReport(kept, counts, report.atMs()));
+        });
+        return narrowed;
     }
 
     private static Optional<String> topicOf(Skipped item) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Defines lag and loss. Both count offsets, so they include transaction markers and compacted records. The lag is
@@ -102,16 +101,11 @@ public final class Loss {
         if (discovered == null || evidence.coverage() instanceof Evidence.Listed) {
             return byTopic;
         }
-        // The report can be older than the start of a topic.
-        Set<String> replicated = evidence.partitions().stream()
-                .filter(one ->
-                        one.state() == StateName.MIRRORING && !one.local().deleted())
-                .map(PartitionEvidence::topic)
-                .collect(Collectors.toSet());
+
         Map<String, Quantity> all = new TreeMap<>(byTopic);
         for (Skipped topic : discovered.skipped()) {
             Long offsets = topic.offsets();
-            if (offsets != null && offsets >= 0 && !replicated.contains(topic.name())) {
+            if (offsets != null && offsets >= 0) {
                 all.merge(
                         topic.name(),
                         new Quantity.AtLeast(offsets, discovered.atMs(), "topic " + topic.name() + " is missing"),

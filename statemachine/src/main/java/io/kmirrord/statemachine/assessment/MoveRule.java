@@ -38,6 +38,12 @@ public enum MoveRule {
             "a partition needs a leader, its daemon and enough in-sync replicas to replicate or open"),
     NO_SOURCE(IRRELEVANT, BLOCKS, BLOCKS, REPORTED, "only a failover works without the source"),
     NOT_COMPARED(REPORTED, BLOCKS, BLOCKS, REPORTED, "the destination is not known to match the source"),
+    SYNC_FAILED(
+            REPORTED,
+            BLOCKS,
+            BLOCKS,
+            REPORTED,
+            "the last comparison of group offsets, configs, ACLs or log starts with the source failed"),
     NO_FENCE(
             REPORTED,
             BLOCKS,
@@ -125,6 +131,6 @@ public enum MoveRule {
 
     /** Returns whether routine events such as elections cause the finding, so that a planned move waits for its end. */
     public boolean isTransient() {
-        return this == NOT_READY || this == NO_SOURCE;
+        return this == NOT_READY || this == NO_SOURCE || this == SYNC_FAILED;
     }
 }

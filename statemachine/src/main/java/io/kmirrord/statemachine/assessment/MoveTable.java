@@ -23,35 +23,41 @@ public final class MoveTable {
 
     /** The rules of NOT_SYNCED by reason. Reasons are stored as text and can be of a later release, so any other one blocks. */
     public static final Map<MoveRule, Set<String>> NOT_SYNCED = Map.of(
-            MoveRule.DAMAGED, Set.of("BEGINNING_LOST", SkipReasons.HISTORY_DELETED, "RECORDS_REMOVED"),
-            MoveRule.HARMFUL_CONFIG, Set.of("BREAKS_CLIENTS", "RETAINS_LESS"),
-            MoveRule.MISSING, Set.of(SourceSurvey.SOURCE_TOPIC_RECREATED),
-            MoveRule.WEAKER, Set.of("FEWER_REPLICAS", "PROFILE_UNUSABLE"),
+            MoveRule.DAMAGED,
+            Set.of("BEGINNING_LOST", SkipReasons.HISTORY_DELETED, "RECORDS_REMOVED"),
+            MoveRule.HARMFUL_CONFIG,
+            Set.of("BREAKS_CLIENTS", "RETAINS_LESS"),
+            MoveRule.MISSING,
+            Set.of(SourceSurvey.SOURCE_TOPIC_RECREATED),
+            MoveRule.SYNC_FAILED,
+            Set.of("ROUND_FAILED"),
+            MoveRule.WEAKER,
+            Set.of("FEWER_REPLICAS", "PROFILE_UNUSABLE"),
             // Promote and switchover compare the group offsets of their own partitions, and reject those that are left
             // behind.
             MoveRule.SURROUNDINGS,
-                    Set.of(
-                            "ACLS_VANISHED",
-                            "DELETED_ON_SOURCE",
-                            "DELETION_UNCONFIRMED",
-                            "DESTINATION_UNAUTHORIZED",
-                            "GROUP_CONFIGS_VANISHED",
-                            "INHERITED_LESS",
-                            "INTERNAL_TOPIC",
-                            "INVALID_VALUE",
-                            "LOG_UNREADABLE",
-                            "NO_TOPIC",
-                            "OFFSETS_VANISHED",
-                            "OTHER_KIND",
-                            "REFUSED",
-                            "REMOTE_STORAGE",
-                            "SOURCE_LOG_UNREADABLE",
-                            "SOURCE_UNAUTHORIZED",
-                            "STREAMS_TOPICS_MISSING",
-                            "STREAMS_TOPICS_PREFIXED",
-                            "UNREADABLE",
-                            "USERS_MISSING",
-                            "USERS_UNREADABLE"));
+            Set.of(
+                    "ACLS_VANISHED",
+                    "DELETED_ON_SOURCE",
+                    "DELETION_UNCONFIRMED",
+                    "DESTINATION_UNAUTHORIZED",
+                    "GROUP_CONFIGS_VANISHED",
+                    "INHERITED_LESS",
+                    "INTERNAL_TOPIC",
+                    "INVALID_VALUE",
+                    "LOG_UNREADABLE",
+                    "NO_TOPIC",
+                    "OFFSETS_VANISHED",
+                    "OTHER_KIND",
+                    "REFUSED",
+                    "REMOTE_STORAGE",
+                    "SOURCE_LOG_UNREADABLE",
+                    "SOURCE_UNAUTHORIZED",
+                    "STREAMS_TOPICS_MISSING",
+                    "STREAMS_TOPICS_PREFIXED",
+                    "UNREADABLE",
+                    "USERS_MISSING",
+                    "USERS_UNREADABLE"));
 
     /** A finding and its rule. The reason of PARTITION_FAILED is the failure code. Immutable. */
     public record Entry(Finding finding, MoveRule rule) {
