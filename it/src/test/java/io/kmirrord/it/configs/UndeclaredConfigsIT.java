@@ -32,12 +32,16 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Another administrator changes configs. The brokers have Kafka's defaults, but clean up promptly. Each topic has its own mirror. */
 @Tag("sync")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UndeclaredConfigsIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String POLICY = "cleanup.policy";
@@ -134,9 +138,10 @@ class UndeclaredConfigsIT {
                 .isTrue();
     }
 
-    private static void assertNotPromoted(String mirror) {
-        Console promote = sites.run("--cluster east promote " + mirror + " --yes --quiet-period 1s");
-        assertThat(promote.exitCode()).as(promote.out() + promote.err()).isNotEqualTo(ExitCode.OK);
+    private static void assertBlocked(String move, String reason) {
+        Console run = sites.run("--cluster east " + move + " --yes");
+        assertThat(run.exitCode()).as(run.out() + run.err()).isNotEqualTo(ExitCode.OK);
+        assertThat(run.out() + run.err()).contains(reason, "--accept");
     }
 
     @Test
@@ -179,6 +184,8 @@ class UndeclaredConfigsIT {
         sites.run(ExitCode.DIFFERENCES, "--cluster east verify events");
         sites.run(ExitCode.OK, "--cluster east sync events");
         assertThat(reasons("east", "events")).containsExactly("RECORDS_REMOVED");
+        assertBlocked("promote events", "RECORDS_REMOVED");
+        assertBlocked("switchover events", "RECORDS_REMOVED");
 
         sites.run(ExitCode.OK, "--cluster east stop events --topics events --yes");
         sites.site("east")
@@ -211,7 +218,7 @@ class UndeclaredConfigsIT {
 
         east.remove("short", RETENTION);
         awaitReasons("short", "RECORDS_REMOVED", "HISTORY_DELETED");
-        assertNotPromoted("short");
+        assertBlocked("promote short", "HISTORY_DELETED");
     }
 
     @Test
@@ -227,7 +234,7 @@ class UndeclaredConfigsIT {
         sites.run(ExitCode.OK, "--cluster east sync limited");
         assertThat(reasons("east", "limited"))
                 .containsExactlyInAnyOrder("INVALID_VALUE", "RETAINS_LESS", "HISTORY_DELETED");
-        assertNotPromoted("limited");
+        assertBlocked("promote limited", "RETAINS_LESS");
     }
 
     @Test
@@ -249,5 +256,19 @@ class UndeclaredConfigsIT {
                 .all()
                 .get();
         awaitReasons("users");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aFailoverNamesACompactionThatWasSetAndUndoneWhileTheSourceWasDown() {
+        mirror("outage", Map.of(), Duration.ofDays(1));
+        sites.cluster("west").close();
+        east.set("outage", Map.of(POLICY, "compact"));
+        await("noticed", () -> reasons("east", "outage").contains("RETAINS_LESS"));
+        east.remove("outage", POLICY);
+        await("repaired", () -> !reasons("east", "outage").contains("RETAINS_LESS"));
+
+        assertThat(sites.run(ExitCode.OK, "--cluster east failover outage --yes"))
+                .contains("RECORDS_REMOVED");
     }
 }
