@@ -24,6 +24,7 @@ import io.kmirrord.daemon.coordinator.watch.LocalTopics;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.coordinator.watch.MissingUsers;
 import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
+import io.kmirrord.daemon.coordinator.watch.RepairedTopics;
 import io.kmirrord.daemon.coordinator.watch.SourceWrites;
 import io.kmirrord.daemon.coordinator.watch.SwitchoverWatch;
 import io.kmirrord.daemon.shard.TaskThread;
@@ -157,7 +158,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
                 calls.source()::formerMirrors,
                 calls.parts().configs(),
                 calls.parts().destination()::topicIds,
-                new LostBeginnings(calls)::complete);
+                new RepairedTopics(calls)::complete);
     }
 
     private void watchDrift(ConfigSync configs) {

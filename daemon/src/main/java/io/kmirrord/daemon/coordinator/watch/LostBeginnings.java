@@ -13,17 +13,14 @@ import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.daemon.sync.groups.RetainedRecords;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
@@ -86,32 +83,8 @@ public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Ma
         return new Rounds("mirror " + calls.mirror() + ": log start offsets", round, reports::failed);
     }
 
-    /** Selects the topics of which every partition was compared, and none has lost records to an undeclared retention. */
-    public Set<String> complete(Set<String> topics) {
-        Map<TopicPartition, Long> mirroring = calls.state().readOwn(this::read);
-        mirroring.keySet().removeIf(partition -> !topics.contains(partition.topic()));
-        if (mirroring.isEmpty()) {
-            return Set.of();
-        }
-        ClusterGroups source = calls.source().admin().groups();
-        LogStarts here = await(() -> calls.parts().groups().logStarts(mirroring.keySet()));
-        LogStarts there = await(() -> source.logStarts(here.starts().keySet()));
-        Set<String> complete = new HashSet<>();
-        await(() -> calls.parts().destination().topics(topics)).forEach((name, topic) -> {
-            if (topic.partitions().stream()
-                    .allMatch(one -> there.starts().containsKey(new TopicPartition(name, one.number())))) {
-                complete.add(name);
-            }
-        });
-        new SourceOnlyRecords(calls)
-                .find(later(here, there, mirroring)).stream()
-                        .filter(item -> SkipReasons.isProblem(item.reason()))
-                        .forEach(item -> complete.remove(item.name()));
-        return complete;
-    }
-
     /** Partitions that begin later here than at the source. */
-    private static Map<TopicPartition, SourceOnlyRecords.Later> later(
+    static Map<TopicPartition, SourceOnlyRecords.Later> later(
             LogStarts here, LogStarts there, Map<TopicPartition, Long> intended) {
         Map<TopicPartition, SourceOnlyRecords.Later> later = new HashMap<>();
         there.starts().forEach((partition, start) -> {

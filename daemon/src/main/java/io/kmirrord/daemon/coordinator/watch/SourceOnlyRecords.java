@@ -100,7 +100,8 @@ record SourceOnlyRecords(MirrorCalls calls) {
                                 + ": an undeclared retention on the destination deleted them. To keep them, raise the retention (see"
                                 + " `mirrorctl diff " + calls.mirror()
                                 + " --only configs`) and replicate the topic from scratch; to"
-                                + " accept the loss, set the shorter retention with topic.config.KEY")
+                                + " accept the loss, move it with --accept HISTORY_DELETED. Declaring the retention with"
+                                + " topic.config.KEY shortens every topic of the mirror immediately")
                 : new Skipped(
                         "topic",
                         topic,

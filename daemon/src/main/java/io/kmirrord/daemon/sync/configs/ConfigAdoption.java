@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,14 +82,20 @@ record ConfigAdoption(RecordValue.@Nullable ConfigSync previous, boolean mirrorF
 
     /** Returns whether a config makes the destination retain or accept less than the source. */
     static boolean fallsShort(String key, TopicConfigs source, TopicConfigs here, ConfigSettings settings) {
+        return shortfalls(source, here, settings).anyMatch(harm -> harm.key().equals(key));
+    }
+
+    /** A policy under which this topic retains everything is none: replacing it would only remove history. */
+    private static Stream<ExpectedConfigs.Harm> shortfalls(
+            TopicConfigs source, TopicConfigs here, ConfigSettings settings) {
         return ExpectedConfigs.of(source, here, settings, ConfigOrigins.NONE).harms(here).stream()
-                .anyMatch(harm -> harm.key().equals(key));
+                .filter(harm -> !harm.key().equals(ConfigValues.CLEANUP) || harm.reason() == ConfigReason.RETAINS_LESS);
     }
 
     /** Returns the keys that were set or removed on the active cluster after the failover, and in which this topic falls short. */
     private static Set<String> raised(
             TopicConfigs source, TopicConfigs here, ConfigSettings settings, FormerMirror former) {
-        return ExpectedConfigs.of(source, here, settings, ConfigOrigins.NONE).harms(here).stream()
+        return shortfalls(source, here, settings)
                 .map(ExpectedConfigs.Harm::key)
                 .filter(key -> !settings.overrides().containsKey(key))
                 .filter(key -> source.own().containsKey(key)

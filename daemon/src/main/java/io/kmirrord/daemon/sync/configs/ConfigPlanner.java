@@ -56,13 +56,17 @@ final class ConfigPlanner {
             keys.remove(SEGMENT_BYTES);
             takeLargeSegments(wanted.get(SEGMENT_BYTES));
         }
-        if (startsDeletingAtReversal()) {
+        if (keys.remove(ConfigValues.CLEANUP)) {
+            decide(ConfigValues.CLEANUP, wanted.get(ConfigValues.CLEANUP));
+        }
+        for (String key : ExpectedConfigs.LIMITS) {
             // The source's limits then follow as any shorter retention does: reported, and after the delay (I15).
-            for (String key : ExpectedConfigs.LIMITS) {
-                if (settings.takes(key) && !settings.overrides().containsKey(key)) {
-                    keys.add(key);
-                    wanted.put(key, "-1");
-                }
+            boolean restorable = keys.contains(key) || !now.here().own().containsKey(key);
+            if (settings.takes(key)
+                    && !settings.overrides().containsKey(key)
+                    && (startsDeleting() || (restorable && awaitsCompaction()))) {
+                keys.add(key);
+                wanted.put(key, "-1");
             }
         }
         keys.forEach(key -> decide(key, wanted.get(key)));
@@ -83,13 +87,33 @@ final class ConfigPlanner {
         return new ConfigPlan(new ConfigChange(set, removed), memory, setBack, skipped);
     }
 
-    private boolean startsDeletingAtReversal() {
-        Shrink policy = now.memory().shrinks().get(ConfigValues.CLEANUP);
+    /** A former source must stop compacting with the active cluster. Unlimited retention protects its history instead of the delay. */
+    private boolean stopsCompacting() {
+        return now.memory().origins().reversal() != null
+                && settings.onShrink() == ConfigSettings.OnShrink.DELAY
+                && ExpectedConfigs.LIMITS.stream()
+                        .allMatch(key ->
+                                settings.takes(key) && !settings.overrides().containsKey(key))
+                && !now.source().isCompacted()
+                && !now.here().isDeleting();
+    }
+
+    private boolean startsDeleting() {
+        Shrink policy = shrinks.getOrDefault(
+                ConfigValues.CLEANUP, now.memory().shrinks().get(ConfigValues.CLEANUP));
         return policy != null
                 && policy.sinceMs() == ConfigAdoption.ALREADY_DUE
-                && settings.onShrink() == ConfigSettings.OnShrink.DELAY
                 && now.source().isDeleting()
                 && !now.here().isDeleting();
+    }
+
+    /** While compaction waits on a former source, its retention would delete keys that the active cluster retains. */
+    private boolean awaitsCompaction() {
+        return now.memory().origins().reversal() != null
+                && shrinks.containsKey(ConfigValues.CLEANUP)
+                && !new ConfigChange(set, removed).concerns(ConfigValues.CLEANUP)
+                && now.here().isDeleting()
+                && !now.source().isDeleting();
     }
 
     /** Returns the source's defaults that have replaced a config of its own, and exceed this topic's value. */
@@ -234,6 +258,10 @@ final class ConfigPlanner {
         String kept = now.here().effective(key);
         String left = target == null ? now.here().inherited().get(key) : target;
         if (!ConfigValues.shrinks(key, kept, left, now.here().effective(ConfigValues.CLEANUP))) {
+            return false;
+        }
+        if (key.equals(ConfigValues.CLEANUP) && stopsCompacting()) {
+            shrinks.put(key, new Shrink(target, ConfigAdoption.ALREADY_DUE));
             return false;
         }
         return switch (settings.onShrink()) {

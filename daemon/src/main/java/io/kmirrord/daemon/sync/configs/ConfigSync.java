@@ -83,24 +83,27 @@ public final class ConfigSync {
     private List<Skipped> round() {
         ConfigFacts facts = writes.facts();
         MirrorSettings settings = facts.settings();
+        // The watch records every config that this round may revert.
+        DriftWatch.Checked checked = drift.check();
         ConfigRound done = settings == null
                         || (facts.topics().isEmpty() && facts.elsewhere().isEmpty())
                 ? new ConfigRound(facts, Map.of(), Map.of(), List.of())
-                : writes.carryOut(compare(settings));
+                : writes.carryOut(compare(checked, settings));
         if (settings != null) {
             rounds.interval(Duration.ofMillis(settings.configs().intervalMs()));
         }
         reports.skipped(facts.reports(), done.skipped());
         reports.tombstones(facts.outdated());
-        return Stream.concat(done.skipped().stream(), checkDrift().stream()).toList();
+        return Stream.concat(
+                        done.skipped().stream(),
+                        settle(done.due().isEmpty() && checked.items().isEmpty() ? checked : drift.check()).stream())
+                .toList();
     }
 
     /** A retention that was too short for a while has often deleted nothing, which the log start offsets show. */
-    private List<Skipped> checkDrift() {
-        DriftWatch.Checked checked = drift.check();
-        long checkedMs = state.nowMs();
+    private List<Skipped> settle(DriftWatch.Checked checked) {
         Predicate<ConfigDrift.Removal> repaired =
-                one -> !one.compacts() && one.endedMs() > 0 && one.endedMs() <= checkedMs;
+                one -> !one.compacts() && one.endedMs() > 0 && one.endedMs() <= checked.atMs();
         Set<String> suspects = checked.items().stream()
                 .filter(item -> item.reason().equals(ConfigReason.RECORDS_REMOVED.name()))
                 .map(Skipped::name)
@@ -118,9 +121,7 @@ public final class ConfigSync {
     }
 
     /** Reads both sides, and decides. */
-    private ConfigRound compare(MirrorSettings settings) {
-        // The watch records every config that this round may revert.
-        DriftWatch.Checked checked = drift.check();
+    private ConfigRound compare(DriftWatch.Checked checked, MirrorSettings settings) {
         Map<String, ConfigAnswer> here = checked.here();
         ConfigFacts facts = remoteStorage(checked.facts(), here);
         Set<String> requested = ConfigRound.requested(facts, here);

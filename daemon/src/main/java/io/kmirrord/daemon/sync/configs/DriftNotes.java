@@ -37,7 +37,7 @@ record DriftNotes(String mirror, String topic) {
         String effect = switch (harm.effect()) {
             case DELETES -> "deletes records that the source retains";
             case COMPACTS -> "compacts records that the source retains";
-            case BREAKS_CLIENTS -> "would reject or alter writes after a failover";
+            case BREAKS_CLIENTS -> "can break clients after a failover";
         };
         String value = harm.expected().contains(",") || harm.expected().isEmpty()
                 ? "[" + harm.expected() + "]"
@@ -48,8 +48,9 @@ record DriftNotes(String mirror, String topic) {
                 ? ". The source's change is delayed: revert it on the source, or apply it with "
                 : ". Run ";
         return "has " + harm.key() + "=" + harm.value() + " instead of " + harm.expected()
-                + " on the destination, which " + effect + cause + repair + "; to accept the difference, add "
-                + harm.key() + " to topic.properties.exclude";
+                + " on the destination, which " + effect + cause + repair
+                + ". To move the topic as it is, use --accept " + harm.reason()
+                + "; topic.properties.exclude declares the difference, but stops syncing the key for every topic of the mirror";
     }
 
     private String text(List<Removal> removals) {

@@ -6,6 +6,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.configs.ExpectedConfigs.Harm;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Plural;
@@ -15,6 +16,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,9 +53,11 @@ public final class DriftWatch {
     private final Map<String, Map<String, String>> replaced = new HashMap<>();
 
     private long replacedUntilMs;
+    /** The last check found no topic, so the report is empty. */
+    private boolean idle;
 
     /** The result of a check, and the configs that it read. */
-    record Checked(ConfigFacts facts, Map<String, ConfigAnswer> here, List<Skipped> items) {}
+    record Checked(ConfigFacts facts, Map<String, ConfigAnswer> here, List<Skipped> items, long atMs) {}
 
     DriftWatch(MirrorState state, ClusterConfigs destination) {
         this.state = state;
@@ -66,6 +70,9 @@ public final class DriftWatch {
      * @param syncSoon called once for each new finding, and for each topic that existed before its start
      */
     public synchronized Duration next(Runnable syncSoon) {
+        if (idle && await(() -> state.topic().read(this::isIdle))) {
+            return Duration.ofMillis(PAUSE_MS);
+        }
         Checked checked = check();
         Set<String> waiting = new HashSet<>();
         checked.items().forEach(item -> waiting.add(item.toString()));
@@ -102,12 +109,17 @@ public final class DriftWatch {
         return state.readOwn(view -> ConfigFacts.read(view, state.mirror())).orElse(ConfigFacts.NONE);
     }
 
+    /** Returns whether every topic is stopped. */
+    private boolean isIdle(StateView view) {
+        return view.topics(state.mirror()).values().stream().allMatch(topic -> topic.state() == Desired.STOPPED);
+    }
+
     /** Reads the destination, and returns once the removals and the report are written. */
     synchronized Checked check() {
         ConfigFacts facts = facts();
         MirrorSettings settings = facts.settings();
         if (settings == null) {
-            return new Checked(facts, Map.of(), List.of());
+            return new Checked(facts, Map.of(), List.of(), state.nowMs());
         }
         if (state.nowMs() > replacedUntilMs) {
             replaced.clear();
@@ -128,7 +140,8 @@ public final class DriftWatch {
                 removals.removeIf(topic::isDisproved);
                 drifts.put(name, new ConfigDrift(memory.drift().expected(), removals));
                 harms.addAll(drift.harms());
-                harms.removeIf(harm -> defaults.contains(harm.key())
+                harms.removeIf(harm -> harm.effect() != ExpectedConfigs.Effect.COMPACTS
+                        && defaults.contains(harm.key())
                         && !configs.own().containsKey(harm.key())
                         && !memory.set().containsKey(harm.key()));
             }
@@ -145,7 +158,8 @@ public final class DriftWatch {
                     items.get(0).text(),
                     Plural.of(items.size(), "such finding"));
         }
-        return new Checked(facts, here, items);
+        idle = facts.topics().isEmpty();
+        return new Checked(facts, here, items, state.nowMs());
     }
 
     /** Changes what is recorded of the topics that are still in the generation of {@code known}. */

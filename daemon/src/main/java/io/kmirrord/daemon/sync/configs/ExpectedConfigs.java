@@ -123,6 +123,9 @@ public record ExpectedConfigs(Map<String, String> values) {
             LIMITS.stream().filter(lower).forEach(key -> add.accept(key, Effect.DELETES));
         } else if (here.isDeleting() && LIMITS.stream().anyMatch(key -> amount(here, key) < Long.MAX_VALUE)) {
             add.accept(ConfigValues.CLEANUP, Effect.DELETES);
+        } else if (here.isDeleting() && expected.isCompacted()) {
+            // Kafka Connect and schema registries reject a topic of theirs that is not only compacted.
+            add.accept(ConfigValues.CLEANUP, Effect.BREAKS_CLIENTS);
         }
         if (here.isCompacted() && expected.isCompacted()) {
             LAGS.stream().filter(lower).forEach(key -> add.accept(key, Effect.COMPACTS));

@@ -134,6 +134,9 @@ public final class ConfigComparison {
         String cause = reversal != null && reversal.sourceOwn().containsKey(key)
                 ? "each cluster keeps its own value since the mirror was reversed"
                 : "set only on the destination";
-        return new Note(cause + "; to declare it, add the key to topic.properties.exclude", false);
+        return new Note(
+                cause
+                        + "; topic.properties.exclude declares it, but stops syncing the key for every topic of the mirror",
+                false);
     }
 }

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.daemon.sync.configs.DriftWatch;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +116,42 @@ final class LostBeginningsTest {
                         () -> reported("HISTORY_DELETED").isEmpty()))
                 .isTrue();
         assertThat(reported("OLDER_ON_SOURCE")).extracting(Skipped::name).containsExactly("a");
+    }
+
+    @Test
+    void aRepairedRetentionIsForgottenOnceTheSourceHasPassedWhatItDeleted() {
+        site.states.configure("m", "source", Map.of("configs.sync.interval.ms", "100"), List.of("a"));
+        site.source.admin().fakeConfigs().inherit("retention.bytes", "1000");
+        site.configs.inherit("retention.bytes", "1000");
+        site.configs.set("a", "retention.bytes", "10");
+        awaitDrift(Set.of("RETAINS_LESS"));
+        site.configs.set("a", "retention.bytes", null);
+        awaitDrift(Set.of("RECORDS_REMOVED"));
+        // The second of two further rounds starts after the first has compared the logs.
+        for (String value : List.of("1", "2")) {
+            site.source.admin().fakeConfigs().set("a", "flush.ms", value);
+            assertThat(Poll.until(
+                            Duration.ofSeconds(10),
+                            () -> value.equals(site.configs.own("a").get("flush.ms"))))
+                    .isTrue();
+        }
+        awaitDrift(Set.of("RECORDS_REMOVED"));
+
+        for (TopicPartition partition : List.of(LOST, EXPIRED)) {
+            site.groups.log(partition, 70, 100);
+            site.source.admin().fake().log(partition, 60, 100);
+        }
+        awaitDrift(Set.of());
+    }
+
+    private void awaitDrift(Set<String> reasons) {
+        assertThat(Poll.until(
+                        Duration.ofSeconds(40),
+                        () -> site.topic.ask(view -> Stream.ofNullable(
+                                        view.newestSyncReports("m").get(DriftWatch.SUBJECT))
+                                .anyMatch(report -> report.counts().keySet().equals(reasons)))))
+                .as("%s", reasons)
+                .isTrue();
     }
 
     @Test

@@ -220,6 +220,24 @@ final class OwnConfigsTest {
         assertThat(west.settled()).isEqualTo(east.configs.own("t"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"delete, compact", "compact, delete"})
+    void aFormerSourceRemovesNothingWhileALaterChangeOfThePolicyIsDelayed(String before, String after) {
+        west.configs.set("t", POLICY, before);
+        east.configs.set("t", POLICY, before);
+        east.create(true);
+        east.round();
+        west.follow();
+        west.round();
+        east.configs.set("t", POLICY, after);
+        west.round();
+
+        assertThat(west.round()).contains("SHRINK_DELAYED").doesNotContain("RETAINS_LESS", "RECORDS_REMOVED");
+        assertThat(west.configs.own("t")).containsEntry(POLICY, "delete").containsEntry(RETENTION, "-1");
+        assertThat(west.settled()).containsEntry(POLICY, after);
+        assertThat(west.settled()).isEqualTo(Map.of(POLICY, after));
+    }
+
     @Test
     void compactionThatWasSetOnTheMirrorTopicIsReportedAndDoesNotReachTheOnlyCompleteLog() {
         east.create(true);
