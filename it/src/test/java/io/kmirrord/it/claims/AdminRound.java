@@ -2,11 +2,14 @@
 package io.kmirrord.it.claims;
 
 import io.kmirrord.it.fixture.Site;
+import io.kmirrord.testkit.mirror.DaemonProcess;
 import java.time.Duration;
 import java.util.List;
 
 /** Plays the scenario of a seed with another administrator on a mirror of its own, and removes it afterwards. Not thread-safe. */
 final class AdminRound {
+    private static final int TIMEOUT = 6;
+
     private final AdminScenario scenario;
     private final Testbed testbed;
     private final History history;
@@ -52,21 +55,18 @@ final class AdminRound {
     /** Returns whether the history can continue. */
     private boolean perform(AdminStep step) {
         String topic = scenario.topic(step.topic());
-        Site standby = flow.standby().site();
+
         switch (step.kind()) {
             case DELETE, CREATE, WIDEN, CONFIGURE, RESET_CONFIGS, COLLIDE -> flow.change(step, false);
             case RETIRE -> retire(topic);
             case WRITE -> flow.write(topic::equals, AdminFlow.OLD_AND_NEW);
-            case KILL_DAEMON ->
-                standby.daemons()
-                        .beside(standby.cluster().brokers().get(0).id())
-                        .kill();
+            case KILL_DAEMON -> daemon().kill();
             case SETTLE -> {
-                standby.daemons().start();
+                restartDaemon();
                 new Audit(flow).settle();
             }
             case FAILOVER, PROMOTE, SWITCHOVER, FAILBACK -> {
-                standby.daemons().start();
+                restartDaemon();
                 return move(step);
             }
         }
@@ -84,10 +84,31 @@ final class AdminRound {
         };
     }
 
+    private DaemonProcess daemon() {
+        Site standby = flow.standby().site();
+        return standby.daemons().beside(standby.cluster().brokers().get(0).id());
+    }
+
+    /** A switchover is rightly rejected until the new process has written a heartbeat. */
+    private void restartDaemon() {
+        if (!daemon().isAlive()) {
+            daemon().start();
+            if (!Patience.until(
+                    Patience.RECOVERY,
+                    () -> flow.operator().run("check").exitCode() != TIMEOUT
+                            && !flow.operator()
+                                    .describe()
+                                    .findValuesAsText("code")
+                                    .contains("DAEMON_DOWN"))) {
+                history.violation("the restarted daemon stays down");
+            }
+        }
+    }
+
     private void retire(String topic) {
         flow.delete(flow.active(), topic);
         if (flow.isMirrored()) {
-            flow.standby().site().daemons().start();
+            restartDaemon();
             flow.stop(topic);
         }
         flow.delete(flow.standby(), topic);
