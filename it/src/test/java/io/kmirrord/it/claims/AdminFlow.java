@@ -21,6 +21,8 @@ final class AdminFlow {
     private final History history;
     private final PlainClients clients = new PlainClients();
     private final Set<String> changed = new TreeSet<>();
+    private final Set<String> changedWhileMirrored = new HashSet<>();
+    private final Set<String> repaired = new HashSet<>();
     private final Set<String> unseen = new HashSet<>();
     private final Map<String, Set<String>> changedByCluster = new HashMap<>();
     private Administrator active;
@@ -131,6 +133,10 @@ final class AdminFlow {
 
     private void noteChange(Administrator target, String topic) {
         changed.add(topic);
+        repaired.remove(topic);
+        if (isMirrored()) {
+            changedWhileMirrored.add(topic);
+        }
         changedByCluster
                 .computeIfAbsent(target.cluster().name(), name -> new HashSet<>())
                 .add(topic);
@@ -156,9 +162,20 @@ final class AdminFlow {
         }
     }
 
-    /** Returns the topics in a text that the administrator has ever changed. */
+    /** Returns the topics in a text that the administrator has changed, unless they were {@link #repaired}. */
     List<String> changedAmong(String text) {
-        return changed.stream().filter(text::contains).toList();
+        return changed.stream()
+                .filter(topic -> text.contains(topic) && !repaired.contains(topic))
+                .toList();
+    }
+
+    /** The topic was replicated from scratch, so earlier changes no longer excuse damage to this standby. */
+    void repaired(String topic) {
+        repaired.add(topic);
+    }
+
+    boolean wasChangedWhileMirrored(String topic) {
+        return changedWhileMirrored.contains(topic);
     }
 
     boolean wasChangedOnStandby(String topic) {
@@ -188,6 +205,7 @@ final class AdminFlow {
 
     /** The standby now has a mirror of that name. */
     void reversed(String mirror) {
+        repaired.clear();
         operator = operator.of(standby.cluster().name(), mirror);
     }
 }

@@ -205,6 +205,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         if (flow.isMirrored() && flow.active().has(topic)) {
             flow.operator().run("start", "--topics", flow.standby().cluster().local(topic));
         }
+        flow.repaired(topic);
     }
 
     private boolean hasMoved(String command, Console result) {

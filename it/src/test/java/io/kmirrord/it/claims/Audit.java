@@ -41,7 +41,13 @@ record Audit(AdminFlow flow) {
 
     /** No report excuses damage that the administrator did not cause, such as a standby that ignores a longer retention. */
     private boolean hasCause(Damage damage) {
-        return damage.harm() == Harm.RECORDS_AT_RISK ? flow.wasChangedOnStandby(damage.topic()) : mayBeReported(damage);
+        return switch (damage.harm()) {
+            case RECORDS_AT_RISK -> flow.wasChangedOnStandby(damage.topic());
+            // Records can overtake the sync of a config, but not of one that was changed before the mirror started.
+            case RECORDS_MISSING ->
+                flow.wasChangedOnStandby(damage.topic()) || flow.wasChangedWhileMirrored(damage.topic());
+            default -> mayBeReported(damage);
+        };
     }
 
     private boolean mayBeReported(Damage damage) {

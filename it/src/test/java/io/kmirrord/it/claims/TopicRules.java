@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** What Kafka does with the records of {@link PlainClients} in one topic, given its effective configs. Immutable. */
+/** The effect of one topic's effective configs on the records of {@link PlainClients}. Immutable. */
 record TopicRules(int partitions, Map<String, String> configs) {
     /** Longer than any history. */
     private static final Duration HORIZON = Duration.ofHours(1);
