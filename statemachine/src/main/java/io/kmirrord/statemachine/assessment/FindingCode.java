@@ -12,7 +12,9 @@ public enum FindingCode {
     TOPIC_MISSING(Health.CRITICAL, "follow the advice of `mirrorctl describe %s` for each topic, or exclude it"),
     REPLICA_DIFFERS(Health.CRITICAL, "run `mirrorctl verify %s`"),
     UNDER_MIN_ISR(Health.CRITICAL, "start brokers until min.insync.replicas is met; do not lower it"),
-    BRIDGE_NOT_LINKED(Health.CRITICAL, "stop the broker, and install a storage bridge that supports its version"),
+    BRIDGE_NOT_LINKED(
+            Health.CRITICAL,
+            "stop the broker; its log names the cause, such as an unsupported Kafka version or another Java agent"),
     RPO_AT_RISK(
             Health.WARNING,
             "restore replication before the source rejects writes; run `mirrorctl describe %s` on the destination"),
