@@ -39,7 +39,7 @@ public record RemovalDelay(long waitMs) {
         String kept = equals(KEEP)
                 ? "because of on.source.shrink=keep"
                 : "until " + Instant.ofEpochSecond((sinceMs + waitMs) / 1_000)
-                        + ", or indefinitely with on.source.shrink=keep";
+                        + ", or indefinitely after a stop or with on.source.shrink=keep";
         return "the destination keeps them " + kept
                 + "; restore them on the source, or, if the deletion was intended, delete them on the destination";
     }
