@@ -40,21 +40,36 @@ record DeletedOffsets(GroupType type, ClusterGroups source, ClusterGroups destin
     /** Plans the removal of what only the sync wrote, and reports the rest. Sends no request if nothing is missing. */
     void plan(GroupPlanner planner, GroupRound round, List<Orphans> found, VanishedOffsets vanished) {
         List<Orphans> open = found.stream()
-                .filter(one -> one.tracked().origin() != Origin.LOCAL && !vanished.keeps(one))
+                .filter(one ->
+                        one.tracked().origin() != Origin.LOCAL && !one.tracked().isLeft() && !vanished.keeps(one))
                 .toList();
         List<Orphans> confirmed = open.isEmpty() ? List.of() : confirm(planner, round, open);
         if (!confirmed.isEmpty()) {
-            vanished.detect(found, confirmed, await(source::offsetsLog));
+            OffsetsLog log = await(source::offsetsLog);
+            vanished.detect(found, confirmed, log);
+            confirmed.stream().filter(one -> !vanished.keeps(one)).forEach(one -> follow(planner, one, log));
         }
-        confirmed.stream()
-                .filter(one -> one.tracked().origin() == Origin.SYNC && !vanished.keeps(one))
-                .forEach(one -> planner.remove(one.group(), one.partitions()));
         for (Orphans one : found) {
             if (one.tracked().origin() == Origin.LOCAL) {
                 planner.deletedButUsed(one.group(), one.topic());
             } else if (one.tracked().origin() == Origin.UNKNOWN && !vanished.keeps(one)) {
                 planner.deletedOfUnknownOrigin(one.group(), one.topic(), type);
             }
+        }
+    }
+
+    /** Follows a deletion, unless the request that would have shown a loss has failed. */
+    private static void follow(GroupPlanner planner, Orphans one, OffsetsLog log) {
+        boolean undecided = one.tracked().knowsLogEnd() && log.isUnread(one.group());
+        if (one.tracked().origin() != Origin.SYNC) {
+            if (!undecided && one.isWhole()) {
+                one.tracked().leave();
+            }
+        } else if (undecided) {
+            planner.deletionUnconfirmed(
+                    one.group(), one.topic(), "its partition of __consumer_offsets cannot be read on the source");
+        } else {
+            planner.remove(one.group(), one.partitions());
         }
     }
 

@@ -61,7 +61,12 @@ final class OffsetOrigins {
     }
 
     /** Offsets of a group in one topic that the destination has and the source has not. */
-    record Orphans(String group, String topic, Set<TopicPartition> partitions, TrackedOffsets tracked) {}
+    record Orphans(String group, String topic, Set<TopicPartition> partitions, TrackedOffsets tracked) {
+        /** Returns whether the source lacks all of the group's offsets in the topic. */
+        boolean isWhole() {
+            return partitions.size() == tracked.size();
+        }
+    }
 
     /** Follows the topics that have a MIRRORING partition. To be called before each reading. */
     void enter(GroupFacts facts, long nowMs) {

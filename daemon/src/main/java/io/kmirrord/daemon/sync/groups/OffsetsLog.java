@@ -19,6 +19,11 @@ public record OffsetsLog(int partitions, Map<Integer, Long> ends) {
         ends = Map.copyOf(ends);
     }
 
+    /** Returns whether the topic was described, but the partition that stores a group did not respond. */
+    boolean isUnread(String group) {
+        return partitions > 0 && end(group) < 0;
+    }
+
     /** Returns the end offset of the partition that stores a group; -1 if it is unknown. */
     long end(String group) {
         return partitions <= 0 ? partitions : ends.getOrDefault(Utils.abs(group.hashCode()) % partitions, -1L);

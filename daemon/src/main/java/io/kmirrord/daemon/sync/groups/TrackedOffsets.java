@@ -37,6 +37,9 @@ final class TrackedOffsets {
     /** The end of the group's {@link OffsetsLog} partition when the source last had all of these offsets. */
     private long sourceLogEnd;
 
+    /** A round has decided about their absence from the source, and left them because of their unknown origin. */
+    private boolean left;
+
     TrackedOffsets(boolean hadMembers) {
         this.hadMembers = hadMembers;
     }
@@ -99,6 +102,7 @@ final class TrackedOffsets {
     /** The source has an offset in each of the partitions. {@code logEnd} is -1 if it is unknown. */
     void foundOnSource(long logEnd) {
         vanishedMs = 0;
+        left = false;
         if (logEnd > 0) {
             sourceLogEnd = logEnd;
         } else if (logEnd == 0 && sourceLogEnd == 0) {
@@ -110,6 +114,20 @@ final class TrackedOffsets {
     /** Returns whether the source's log, at this end, is known to have no tombstone for these offsets. */
     boolean lacksTombstone(long logEnd) {
         return logEnd >= 0 && logEnd <= sourceLogEnd;
+    }
+
+    /** Returns whether the end of the source's log can distinguish a deletion from a loss. */
+    boolean knowsLogEnd() {
+        return sourceLogEnd > 0;
+    }
+
+    void leave() {
+        left = true;
+    }
+
+    /** Returns whether they remain of an earlier disappearance, which must not add up with later ones. */
+    boolean isLeft() {
+        return left && origin() == Origin.UNKNOWN;
     }
 
     void vanished(long nowMs) {

@@ -26,7 +26,7 @@ record VanishedOffsets(GroupFacts facts, OffsetOrigins origins, long nowMs) {
      */
     void detect(List<Orphans> missing, List<Orphans> confirmed, OffsetsLog log) {
         long gone = Stream.concat(confirmed.stream(), missing.stream().filter(this::keeps))
-                .filter(one -> one.partitions().size() == one.tracked().size())
+                .filter(Orphans::isWhole)
                 .map(Orphans::group)
                 .distinct()
                 .count();

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.fake.FakeCommits;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -116,6 +117,34 @@ final class VanishedOffsetsTest {
         site.source.delete("a");
 
         assertThat(vanished()).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPartitionThatDoesNotRespondProvesNoDeletion(boolean lost) {
+        site.source.delete("a");
+        site.source.offsetsLog(new OffsetsLog(4, Map.of(0, 9L)));
+        assertThat(sync.rounds().now()).extracting(Skipped::reason).containsExactly("DELETION_UNCONFIRMED");
+        assertThat(onDestination()).hasSize(4);
+
+        site.source.offsetsLog(new OffsetsLog(4, Map.of(1, lost ? 0L : 10L)));
+        assertThat(vanished()).hasSize(lost ? 1 : 0);
+        assertThat(onDestination()).hasSize(lost ? 4 : 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGroupOfUnknownOriginCountsOnlyWithThoseThatDisappearWithIt(boolean together) {
+        site.here.commit("a", A0, at(55, 3));
+        site.source.delete("a");
+        changeCoordinator();
+        if (!together) {
+            assertThat(sync.rounds().now()).extracting(Skipped::reason).containsExactly("DELETED_ON_SOURCE");
+        }
+        List.of("b", "c").forEach(site.source::delete);
+
+        assertThat(vanished()).hasSize(together ? 3 : 0);
+        assertThat(onDestination()).containsExactlyInAnyOrderElementsOf(together ? GROUPS : List.of("a", "d"));
     }
 
     @Test
