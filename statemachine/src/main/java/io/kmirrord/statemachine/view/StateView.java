@@ -42,6 +42,9 @@ public final class StateView {
     private final Map<PartitionId, NavigableMap<RecordKey.MirrorPartitionState, RecordValue.MirrorPartitionState>>
             partitions = new HashMap<>();
 
+    /** The results of {@link #topics(String)}: every periodic job of every mirror reads them, and they rarely change. */
+    private final Map<String, NavigableMap<String, DesiredTopic>> newestTopics = new HashMap<>();
+
     /**
      * Takes a record. Idempotent. Values of one key may come in any order; its tombstone comes last.
      *
@@ -55,8 +58,10 @@ public final class StateView {
         } else if (key instanceof RecordKey.MirrorTopic it) {
             TopicName name = new TopicName(it.mirror(), it.topic());
             put(topics, name, it, (RecordValue.MirrorTopic) value, new HashMap<>());
+            newestTopics.remove(it.mirror());
         } else if (key instanceof RecordKey.Mirror it) {
             put(mirrors, it.mirror(), it, (RecordValue.Mirror) value, new TreeMap<>(BY_REVISION));
+            newestTopics.remove(it.mirror());
         } else if (value == null) {
             others.remove(key);
         } else {
@@ -125,7 +130,13 @@ public final class StateView {
 
     /** Returns the topics of a mirror with the newest desired state of each, by name in order. */
     public Map<String, DesiredTopic> topics(String mirror) {
-        Map<String, DesiredTopic> found = new TreeMap<>();
+        return mirror(mirror).isEmpty()
+                ? new TreeMap<>()
+                : new TreeMap<>(newestTopics.computeIfAbsent(mirror, this::findTopics));
+    }
+
+    private NavigableMap<String, DesiredTopic> findTopics(String mirror) {
+        NavigableMap<String, DesiredTopic> found = new TreeMap<>();
         topics.keySet().forEach(name -> {
             if (name.mirror().equals(mirror)) {
                 desiredTopic(mirror, name.topic()).ifPresent(topic -> found.put(name.topic(), topic));
