@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import java.util.Optional;
 import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +51,9 @@ public final class FakeAccounts implements ClusterAccounts {
         return answer(new HashMap<>(users), userFailure);
     }
 
-    private <T> CompletableFuture<T> answer(T value, @Nullable RuntimeException failure) {
+    @Override public Optional<String> ownUser() { return Optional.of("mirror"); }
+
+private <T> CompletableFuture<T> answer(T value, @Nullable RuntimeException failure) {
         if (silent) {
             return new CompletableFuture<>();
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.accounts;
 
+import java.util.Optional;
 import io.kmirrord.statetopic.kafka.Answers;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -18,11 +22,26 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
  *
  * @param admin made or given with each question; not closed here
  */
-public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin) implements ClusterAccounts {
+public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin, Optional<String> ownUser) implements ClusterAccounts {
     private static final String DEFAULT = "<default>";
     /** The order in which Kafka's tools name them. */
     private static final List<String> TYPES =
             List.of(ClientQuotaEntity.USER, ClientQuotaEntity.CLIENT_ID, ClientQuotaEntity.IP);
+
+    public AdminAccounts(Supplier<CompletableFuture<Admin>> admin) {
+        this(admin, Optional.empty());
+    }
+
+    /** Returns the SCRAM user in the valid properties of a Kafka client. */
+    public static Optional<String> userOf(Map<String, Object> client) {
+        Object jaas = client.get(SaslConfigs.SASL_JAAS_CONFIG);
+        if (jaas == null || !String.valueOf(client.get(SaslConfigs.SASL_MECHANISM)).startsWith("SCRAM-")) {
+            return Optional.empty();
+        }
+        Password entry = jaas instanceof Password password ? password : new Password(jaas.toString());
+        JaasContext context = JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, entry));
+        return Optional.ofNullable(JaasContext.configEntryOption(context.configurationEntries(), "username", null));
+    }
 
     @Override
     public CompletableFuture<Map<String, Map<String, Double>>> quotas() {

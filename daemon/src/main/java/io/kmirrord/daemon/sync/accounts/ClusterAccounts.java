@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.accounts;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,4 +17,7 @@ public interface ClusterAccounts {
 
     /** Asks for SCRAM users: the mechanisms in order, by name. Nothing of their credentials is kept. */
     CompletableFuture<Map<String, List<String>>> users();
+
+/** Returns the SCRAM user as which this client authenticates, if that is known. */
+Optional<String> ownUser();
 }

@@ -11,6 +11,13 @@ import org.junit.jupiter.api.Test;
 final class AdminAccountsTest {
 
     @Test
+    void theOwnUserIsThatOfAScramLogin() {
+        String jaas = "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"a b\" password=\"c\";";
+        assertThat(AdminAccounts.userOf(Map.of("sasl.mechanism", "SCRAM-SHA-512", "sasl.jaas.config", jaas))).contains("a b");
+        assertThat(AdminAccounts.userOf(Map.of())).isEmpty();
+    }
+
+    @Test
     void anEntityIsNamedInTheOrderOfKafkasToolsAndDefaultsAreTold() {
         Map<String, String> parts = new HashMap<>();
         parts.put(ClientQuotaEntity.CLIENT_ID, null);
