@@ -58,7 +58,7 @@ public final class AdminSource implements SourceAdmin {
     private final ClusterGroups shareGroups = new AdminGroups(GroupType.SHARE, this::made);
     private final SourceAcls acls;
     private final ClusterConfigs configs = new AdminConfigs(this::made);
-    private final ClusterAccounts accounts = new AdminAccounts(this::made);
+    private final ClusterAccounts accounts;
     private final ExecutorService io = Executors.newSingleThreadExecutor(task -> Threads.daemon("kmirrord-io-1", task));
     /** Confined to the thread of {@link #io}. */
     private @Nullable Admin admin;
@@ -79,6 +79,7 @@ public final class AdminSource implements SourceAdmin {
             Map<String, Object> settings, SourcePolicy policy, Supplier<CompletableFuture<Optional<String>>> greeting) {
         this.settings = Map.copyOf(settings);
         this.greeting = greeting;
+        accounts = new AdminAccounts(this::made, AdminAccounts.userOf(settings));
         acls = new SourceAcls(new AdminAcls(this::made), policy);
     }
 

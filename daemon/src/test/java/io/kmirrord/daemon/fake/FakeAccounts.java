@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
-import java.util.Optional;
 import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +51,12 @@ public final class FakeAccounts implements ClusterAccounts {
         return answer(new HashMap<>(users), userFailure);
     }
 
-    @Override public Optional<String> ownUser() { return Optional.of("mirror"); }
+    @Override
+    public Optional<String> ownUser() {
+        return Optional.of("mirror");
+    }
 
-private <T> CompletableFuture<T> answer(T value, @Nullable RuntimeException failure) {
+    private <T> CompletableFuture<T> answer(T value, @Nullable RuntimeException failure) {
         if (silent) {
             return new CompletableFuture<>();
         }

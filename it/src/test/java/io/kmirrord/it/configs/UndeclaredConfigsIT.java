@@ -146,19 +146,22 @@ class UndeclaredConfigsIT {
 
     @Test
     void aFormerSourceKeepsTheKeysOfATopicThatBecameCompactedAfterTheFailover() {
-        mirror("keys", Map.of(), Duration.ofDays(1));
+        Records.create(sites.cluster("west"), "keys", 1, 1);
+        sites.run(ExitCode.OK, "--cluster east create keys --source west --topics keys");
+        sites.run(ExitCode.OK, "--cluster east start keys");
+
         sites.run(ExitCode.OK, "--cluster east failover keys --yes");
         east.set("keys", Map.of(POLICY, "compact"));
-        write("east", "keys", 100, 100, Duration.ZERO);
+        await("east compacts", () -> east.own("keys").containsKey(POLICY));
+        // West's retention would delete them as soon as they arrive.
+        write("east", "keys", 100, 100, Duration.ofDays(30));
         String reverse = json("--cluster east failback keys --active east --yes")
                 .path("mirror")
                 .asText();
 
         await("west compacts", () -> "compact".equals(west.own("keys").get(POLICY)));
-        awaitEnd("west", "keys", 605);
-        // From now on, a policy that deletes would remove every key.
-        east.set("keys", Map.of(RETENTION, "1"));
-        west.set("keys", Map.of(RETENTION, "1"));
+        awaitEnd("west", "keys", 100);
+        assertThat(logStart("west", "keys")).isZero();
         sites.run(ExitCode.OK, "--cluster west sync " + reverse);
         assertThat(reasons("west", reverse)).isEmpty();
         sites.run(ExitCode.OK, "--cluster west switchover " + reverse + " --yes");

@@ -60,8 +60,8 @@ public final class MissingUsers implements PeriodicCheck.Work<Optional<ExcludedU
         try {
             Map<String, List<String>> there = new TreeMap<>(await(source::users));
             there.keySet().removeIf(excluded.get()::contains);
-// The mirror is no client that moves.
-source.ownUser().ifPresent(there::remove);
+            // The mirror is no client that moves.
+            source.ownUser().ifPresent(there::remove);
             return there.isEmpty()
                     ? List.of()
                     : missing(there, await(calls.parts().accounts()::users));

@@ -1,28 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.accounts;
 
-import java.util.Optional;
 import io.kmirrord.statetopic.kafka.Answers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.apache.kafka.common.config.SaslConfigs;
-import org.apache.kafka.common.config.types.Password;
-import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.security.JaasContext;
 
 /**
  * Quotas and users by Kafka's Admin client.
  *
  * @param admin made or given with each question; not closed here
  */
-public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin, Optional<String> ownUser) implements ClusterAccounts {
+public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin, Optional<String> ownUser)
+        implements ClusterAccounts {
     private static final String DEFAULT = "<default>";
     /** The order in which Kafka's tools name them. */
     private static final List<String> TYPES =
@@ -35,7 +36,8 @@ public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin, Optional<S
     /** Returns the SCRAM user in the valid properties of a Kafka client. */
     public static Optional<String> userOf(Map<String, Object> client) {
         Object jaas = client.get(SaslConfigs.SASL_JAAS_CONFIG);
-        if (jaas == null || !String.valueOf(client.get(SaslConfigs.SASL_MECHANISM)).startsWith("SCRAM-")) {
+        if (jaas == null
+                || !String.valueOf(client.get(SaslConfigs.SASL_MECHANISM)).startsWith("SCRAM-")) {
             return Optional.empty();
         }
         Password entry = jaas instanceof Password password ? password : new Password(jaas.toString());

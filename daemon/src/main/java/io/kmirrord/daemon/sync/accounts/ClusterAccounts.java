@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.accounts;
 
-import java.util.Optional;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -18,6 +18,6 @@ public interface ClusterAccounts {
     /** Asks for SCRAM users: the mechanisms in order, by name. Nothing of their credentials is kept. */
     CompletableFuture<Map<String, List<String>>> users();
 
-/** Returns the SCRAM user as which this client authenticates, if that is known. */
-Optional<String> ownUser();
+    /** Returns the SCRAM user as which this client authenticates, if that is known. */
+    Optional<String> ownUser();
 }

@@ -52,7 +52,7 @@ record ConfigAdoption(RecordValue.@Nullable ConfigSync previous, boolean mirrorF
         List<ConfigDrift.Removal> removals = new ArrayList<>(removals());
         Set<String> raised = former == null ? Set.of() : raised(source, here, settings, former);
         here.own().forEach((key, value) -> {
-            if (raised.contains(key)) {
+            if (raised.contains(key) || value.equals(RaisedRetention.SUSPENDED)) {
                 set.put(key, value);
             }
         });
@@ -93,8 +93,7 @@ record ConfigAdoption(RecordValue.@Nullable ConfigSync previous, boolean mirrorF
     }
 
     /** Returns the keys that were set or removed on the active cluster after the failover, and in which this topic falls short. */
-    private static Set<String> raised(
-            TopicConfigs source, TopicConfigs here, ConfigSettings settings, FormerMirror former) {
+    static Set<String> raised(TopicConfigs source, TopicConfigs here, ConfigSettings settings, FormerMirror former) {
         return shortfalls(source, here, settings)
                 .map(ExpectedConfigs.Harm::key)
                 .filter(key -> !settings.overrides().containsKey(key))
@@ -120,6 +119,7 @@ record ConfigAdoption(RecordValue.@Nullable ConfigSync previous, boolean mirrorF
                     || ConfigValues.shrinks(key, effective, value, source.effective(ConfigValues.CLEANUP));
             if (foreign
                     && !raised.contains(key)
+                    && !RaisedRetention.SUSPENDED.equals(effective)
                     && settings.takes(key)
                     && !ConfigValues.same(value, here.own().get(key))) {
                 own.put(key, value);

@@ -260,6 +260,11 @@ final class ConfigPlanner {
         if (!ConfigValues.shrinks(key, kept, left, now.here().effective(ConfigValues.CLEANUP))) {
             return false;
         }
+        if (RaisedRetention.SUSPENDED.equals(kept)
+                && ExpectedConfigs.LIMITS.contains(key)
+                && !now.here().isDeleting()) {
+            return false;
+        }
         if (key.equals(ConfigValues.CLEANUP) && stopsCompacting()) {
             shrinks.put(key, new Shrink(target, ConfigAdoption.ALREADY_DUE));
             return false;

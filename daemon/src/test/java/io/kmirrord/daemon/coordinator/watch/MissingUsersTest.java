@@ -36,7 +36,7 @@ final class MissingUsersTest {
         site.source.admin().fakeAccounts().user("ada", SHA_512);
         site.source.admin().fakeAccounts().user("bob", SHA_256, SHA_512);
         site.source.admin().fakeAccounts().user("mirror", SHA_512);
-site.accounts.user("bob", SHA_256);
+        site.accounts.user("bob", SHA_256);
         site.accounts.user("local", SHA_256);
         site.coordinator.start();
         site.queue.post(() -> site.coordinator.led(Set.of(StatePartitions.of("m"))));

@@ -12,8 +12,10 @@ final class AdminAccountsTest {
 
     @Test
     void theOwnUserIsThatOfAScramLogin() {
-        String jaas = "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"a b\" password=\"c\";";
-        assertThat(AdminAccounts.userOf(Map.of("sasl.mechanism", "SCRAM-SHA-512", "sasl.jaas.config", jaas))).contains("a b");
+        String jaas =
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"a b\" password=\"c\";";
+        assertThat(AdminAccounts.userOf(Map.of("sasl.mechanism", "SCRAM-SHA-512", "sasl.jaas.config", jaas)))
+                .contains("a b");
         assertThat(AdminAccounts.userOf(Map.of())).isEmpty();
     }
 

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -236,6 +237,33 @@ final class OwnConfigsTest {
         assertThat(west.configs.own("t")).containsEntry(POLICY, "delete").containsEntry(RETENTION, "-1");
         assertThat(west.settled()).containsEntry(POLICY, after);
         assertThat(west.settled()).isEqualTo(Map.of(POLICY, after));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "delete, cleanup.policy, compact, retention.ms",
+        "compact, cleanup.policy, delete, min.compaction.lag.ms",
+        "delete, retention.ms, 999999999999, retention.ms"
+    })
+    void theStartRaisesLimitsBeforeTheFirstSync(String policy, String key, String value, String limit) {
+        for (Cluster cluster : List.of(west, east)) {
+            cluster.configs.set("t", POLICY, policy);
+            cluster.configs.set("t", RETENTION, "1000");
+        }
+        east.create(true);
+        east.round();
+        east.configs.set("t", key, value);
+        west.follow();
+        new RaisedRetention("m", () -> east.configs, west::former, west.configs)
+                .apply(Map.of("t", ID), new ConfigSettings(Map.of(), Set.of(), 1, ConfigSettings.OnShrink.DELAY, 1));
+
+        assertThat(west.configs.own("t"))
+                .containsEntry(POLICY, policy)
+                .containsEntry(limit, key.equals(limit) ? value : RaisedRetention.SUSPENDED);
+        west.round();
+        west.round();
+        assertThat(west.configs.own("t")).containsEntry(key, value).doesNotContainValue(RaisedRetention.SUSPENDED);
+        assertThat(west.settled()).isEqualTo(east.configs.own("t"));
     }
 
     @Test
