@@ -17,6 +17,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.sync.configs.RaisedRetention;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.SourceSettings;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
@@ -350,6 +352,7 @@ public final class StartJob {
             }
         }
         report.drops(new TopicReplacement(calls).droppedConfigs(retries.values(), replaced));
+        raiseRetention(start, plan);
         List<StateRecord> records = records(
                 start,
                 newest(start),
@@ -370,6 +373,18 @@ public final class StartJob {
         details.putAll(consent.groupDetails());
         details.putAll(configs.details());
         return outcome(report.done(), report.message(), details);
+    }
+
+    private void raiseRetention(Start start, StartPlan plan) {
+        Map<String, UUID> existing = new HashMap<>();
+        plan.start().forEach(topic -> existing.put(topic.name(), topic.id()));
+        plan.create().forEach(topic -> existing.remove(topic.name()));
+        new RaisedRetention(
+                        calls.mirror(),
+                        () -> calls.source().admin().configs(),
+                        calls.source()::formerMirrors,
+                        calls.parts().configs())
+                .apply(existing, start.settings().configs());
     }
 
     /** Returns the mirror's next definition, and the desired states of the topics that start. */
