@@ -29,7 +29,7 @@ record Damage(String topic, Harm harm, String text) {
 
         private boolean isToldBy(JsonNode finding) {
             String reason = finding.path("reason").asText("");
-            if (reason.matches("MORE_PARTITIONS_AT_DESTINATION|SOURCE_PARTITION_MISSING")) {
+            if (finding.path("name").asText(reason).equals("SOURCE_PARTITION_MISSING")) {
                 return this == WIDER;
             }
             return switch (finding.path("code").asText()) {
