@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.facts;
 
+import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statemachine.PartitionId;
@@ -96,6 +97,30 @@ public record MirrorSnapshot(
     /** Returns this with other reports of skipped items. */
     public MirrorSnapshot withReports(Map<String, RecordValue.SyncReport> reports) {
         return new MirrorSnapshot(mirror, definition, revision, topics, states, reports, verifications, drilled);
+    }
+
+    /**
+     * Returns this without the states that earlier generations left for partitions that no longer exist. A widened mirror topic that
+     * is replicated from scratch has its old id, but fewer partitions.
+     *
+     * @param existing the topics of the mirror's cluster, by name
+     */
+    public MirrorSnapshot within(Map<String, DestinationTopic> existing) {
+        Map<UUID, NavigableMap<Integer, Recorded>> kept = new HashMap<>(states);
+        for (StateView.DesiredTopic desired : topics.values()) {
+            DestinationTopic topic = existing.getOrDefault(desired.topic(), DestinationTopic.HIDDEN);
+            if (!topic.isHidden()
+                    && topic.topicId().equals(desired.topicId())
+                    && statesOf(topic.topicId()).ceilingKey(topic.leaders().size()) != null) {
+                NavigableMap<Integer, Recorded> own = new TreeMap<>(statesOf(topic.topicId()));
+                own.tailMap(topic.leaders().size())
+                        .values()
+                        .removeIf(state -> state.id().generation() < desired.generation());
+                kept.put(topic.topicId(), own);
+            }
+        }
+        return new MirrorSnapshot(
+                mirror, definition, revision, topics, Map.copyOf(kept), notSynced, verifications, drilled);
     }
 
     /** Returns the mapping between the source's topic names and those on the mirror's cluster. */

@@ -48,6 +48,10 @@ public record Observation(
     /** A daemon writes progress of each mirror every 10 s; both times are of its own clock. */
     private static final long REPORTS_MS = 30_000;
 
+    public Observation {
+        facts = facts.within(topics);
+    }
+
     /** Returns this with another state of the mirror. */
     public Observation with(MirrorSnapshot other) {
         return new Observation(other, progress, heartbeats, topics, minInSync, brokers);

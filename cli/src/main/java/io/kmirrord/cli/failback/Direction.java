@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The cluster that took the selected topics over last, and the cluster that is to mirror them from it. Immutable. */
 public final class Direction {
@@ -56,10 +57,15 @@ public final class Direction {
                 addStarted(reverse);
             } else if (own.mirror().drilled().contains(name)) {
                 drilled.add(own);
-            } else if (ahead || !own.isStopped() || own.isUnseenBy(reverse)) {
+            } else if (ahead || (!isOfEarlierTopic(own, reverse) && (!own.isStopped() || own.isUnseenBy(reverse)))) {
                 addTakenOver(own);
             }
         }
+    }
+
+    /** The stop of a deleted topic says nothing about its successor of the same name, which was mirrored in the other direction. */
+    private boolean isOfEarlierTopic(MirrorTopic own, @Nullable MirrorTopic reverse) {
+        return reverse != null && active.partitions(own) == 0 && active.partitions(reverse) > 0;
     }
 
     private void addStarted(MirrorTopic reverse) {

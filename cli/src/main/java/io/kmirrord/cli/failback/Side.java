@@ -23,8 +23,9 @@ public record Side(
         String name, String clusterId, List<MirrorSnapshot> mirrors, Map<String, DestinationTopic> existing) {
 
     public Side {
-        mirrors = List.copyOf(mirrors);
-        existing = Map.copyOf(existing);
+        Map<String, DestinationTopic> topics = Map.copyOf(existing);
+        mirrors = mirrors.stream().map(mirror -> mirror.within(topics)).toList();
+        existing = topics;
     }
 
     Optional<MirrorSnapshot> mirror(String mirror) {

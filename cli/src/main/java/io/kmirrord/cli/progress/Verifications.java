@@ -70,11 +70,12 @@ public record Verifications(
             Map<String, DestinationTopic> here,
             Heartbeats heartbeats) {
         var partitions = new ArrayList<VerifiedPartition>();
+        MirrorSnapshot existing = facts.within(here);
         for (var topic : facts.topics().values()) {
             if (topic.state() == Desired.STOPPED || (!patterns.isEmpty() && !patterns.matches(topic.topic()))) {
                 continue;
             }
-            var states = facts.statesOf(topic.topicId());
+            var states = existing.statesOf(topic.topicId());
             var found = here.get(topic.topic());
             // A topic that cannot be described has the partitions that are recorded, and at least one.
             var count =

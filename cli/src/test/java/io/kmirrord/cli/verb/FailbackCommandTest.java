@@ -362,6 +362,26 @@ final class FailbackCommandTest extends FailedOverClusters {
     }
 
     @Test
+    void theStopOfAnEarlierTopicOfTheSameNameIsNoTakeover() {
+        west.restoreStateTopic();
+        define(west, "east", "east-id", Map.of());
+        west.state.seed(new StateRecord(
+                new RecordKey.MirrorTopic("east", "orders", Samples.GENERATION, 0, "op-0"),
+                new RecordValue.MirrorTopic(Samples.id("deleted"), Desired.STOPPED, false, false, Samples.GENERATION)));
+
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out()).contains("active cluster: east");
+    }
+
+    @Test
+    void aPartitionThatOnlyAnEarlierGenerationHadIsIgnored() {
+        east.state.seed(Samples.record(
+                "west", "orders", 1, Samples.recorded(StateName.STOPPED, Samples.GENERATION - 1, 9, null, 0, -1)));
+
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out()).contains("active cluster: east"); assertThat(run(ExitCode.OK, "--cluster east describe west -o json").out())
+                .doesNotContain("orders-1", "NOT_IN_DESIRED_STATE");
+    }
+
+    @Test
     void stopsThatNeitherClusterHasSeenHaveNoDirection() {
         west.restoreStateTopic();
         define(west, "east", "east-id", Map.of());

@@ -89,6 +89,18 @@ final class MoveFindingsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWiderTopicIsMissingUnlessItIsReplicated(boolean replicated) {
+        String topic = replicated ? "users" : "unstarted";
+        cluster.state.seed(report(
+                Coordinated.DISCOVERY, new Skipped("topic", topic, "MORE_PARTITIONS_AT_DESTINATION", "is wider")));
+        for (int time = 0; time < 2; time++) {
+            assertThat(run(replicated ? ExitCode.OK : ExitCode.PARTIAL, "failover west"))
+                    .contains("(" + topic + ")");
+        }
+    }
+
     @Test
     void aStopTakesADeletedTopicOutOfTheMirror() {
         cluster.topics.remove("users");

@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -161,13 +162,19 @@ public final class MoveTable {
         return Assessment.of(evidence, 0).findings().stream()
                 .flatMap(finding -> finding.code() == FindingCode.PARTITION_FAILED
                         ? failures(evidence)
-                        : Stream.of(new Entry(finding, rule(finding))))
+                        : Stream.of(new Entry(finding, rule(finding, evidence))))
                 .toList();
     }
 
-    private static MoveRule rule(Finding finding) {
+    private static MoveRule rule(Finding finding, Evidence evidence) {
         if (finding.reason().equals(MORE_PARTITIONS)) {
-            return MoveRule.WIDER;
+            // A topic that was already wider when it was to start is not replicated at all.
+            boolean repeated = evidence.partitions().stream().noneMatch(PartitionEvidence::isActive);
+            Set<String> replicated = evidence.partitions().stream()
+                    .filter(one -> repeated || one.isActive())
+                    .map(PartitionEvidence::topic)
+                    .collect(Collectors.toSet());
+            return replicated.containsAll(finding.scope()) ? MoveRule.WIDER : MoveRule.MISSING;
         }
         return NOT_SYNCED.entrySet().stream()
                 .filter(rule -> finding.code() == FindingCode.NOT_SYNCED
