@@ -377,7 +377,8 @@ final class FailbackCommandTest extends FailedOverClusters {
         east.state.seed(Samples.record(
                 "west", "orders", 1, Samples.recorded(StateName.STOPPED, Samples.GENERATION - 1, 9, null, 0, -1)));
 
-        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out()).contains("active cluster: east"); assertThat(run(ExitCode.OK, "--cluster east describe west -o json").out())
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out()).contains("active cluster: east");
+        assertThat(run(ExitCode.OK, "--cluster east describe west -o json").out())
                 .doesNotContain("orders-1", "NOT_IN_DESIRED_STATE");
     }
 

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private static final int REJECTED = 3;
+    private static final int TIMEOUT = 6;
     private static final int PARTIAL_SUCCESS = 7;
     private static final int NOT_MOVED = 8;
 
@@ -153,15 +154,39 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
                     || (patient && causes.isEmpty())) {
                 return result;
             }
-            patient = causes.isEmpty();
+            patient = causes.isEmpty() && !(result.exitCode() == TIMEOUT && repairAfterCommit(result));
             if (isBlocked(result) && flow.isMirrored()) {
                 new Audit(flow).onlyActiveIsWritable("a blocked " + command);
+                if (result.out()
+                        .contains("delete it on " + flow.active().cluster().name())) {
+                    flow.history().violation(command + " advises deleting a topic of the active cluster");
+                }
             }
             boolean prefersRemedy = attempt == 1 && step.choice() % 3 == 0;
             if (!causes.isEmpty() && (prefersRemedy || !accepted.addAll(overrides(result)))) {
                 causes.forEach(this::replicateFromScratch);
             }
         }
+    }
+
+    /** Follows the advice of a switchover whose source was changed after the commit; returns whether there was any. */
+    private boolean repairAfterCommit(Console result) {
+        boolean deletes =
+                result.out().contains("delete it on " + flow.active().cluster().name());
+        boolean widens = result.out()
+                .contains("add the missing partitions on "
+                        + flow.standby().cluster().name());
+        for (String topic : causes(result)) {
+            if (deletes) {
+                flow.active().delete(topic);
+            } else if (widens) {
+                flow.standby()
+                        .widen(
+                                topic,
+                                flow.active().partitions(topic) - flow.standby().partitions(topic));
+            }
+        }
+        return deletes || widens;
     }
 
     private static boolean isBlocked(Console result) {

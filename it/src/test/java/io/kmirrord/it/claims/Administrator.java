@@ -59,11 +59,14 @@ record Administrator(Site site, Observer cluster, History history) {
         }
     }
 
+    int partitions(String topic) {
+        return (int) cluster.partitions().stream()
+                .filter(partition -> partition.topic().equals(topic))
+                .count();
+    }
+
     void widen(String topic, int added) {
-        int count = added
-                + (int) cluster.partitions().stream()
-                        .filter(partition -> partition.topic().equals(topic))
-                        .count();
+        int count = partitions(topic) + added;
         await(
                 "widen " + topic + " to " + count,
                 cluster.admin()
