@@ -101,7 +101,9 @@ public final class Direction {
             leaveOut(
                     own,
                     "the clusters have different topics of this name",
-                    "delete it on " + returned.name() + " if its records are not needed, then retry");
+                    own.isFollowing()
+                            ? fromScratch(own)
+                            : "delete it on " + returned.name() + " if its records are not needed, then retry");
         } else if (returned.partitions(own) > active.partitions(own)) {
             leaveOut(
                     own,
@@ -110,6 +112,15 @@ public final class Direction {
         } else {
             pending.add(own);
         }
+    }
+
+    /** Before a switchover, the applications still use the cluster that is to return, so its topic must stay. */
+    private String fromScratch(MirrorTopic own) {
+        String command = "`mirrorctl --cluster " + active.name() + " %s "
+                + own.mirror().mirror() + " --topics " + own.name() + "`";
+        return "select the other topics with --topics. Or, if its records on " + active.name() + " are not needed, run "
+                + command.replace("%s", "stop") + ", delete it on " + active.name() + ", and run "
+                + command.replace("%s", "start");
     }
 
     private void leaveOut(MirrorTopic own, String reason, String remedy) {

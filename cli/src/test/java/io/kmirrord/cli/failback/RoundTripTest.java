@@ -151,6 +151,20 @@ final class RoundTripTest {
     }
 
     @Test
+    void aReplacedTopicIsNeverToBeDeletedOnTheClusterThatIsStillTheSource() {
+        createTwoMirrors();
+        Map<String, DestinationTopic> replaced = Map.of("a-1", Samples.facts("another", 1));
+        Side destination = new Side("east", "east-id", east.side().mirrors(), replaced);
+        Side source = new Side("west", "west-id", List.of(), replaced);
+        assertThat(List.of(
+                        Direction.afterSwitchover(destination, west.side(), List.of("a-1")),
+                        Direction.afterSwitchover(east.side(), source, List.of("a-1"))))
+                .allSatisfy(direction -> assertThat(direction.leftOut().get(0).remedy())
+                        .contains("delete it on east")
+                        .doesNotContain("west"));
+    }
+
+    @Test
     void theMirrorOfAnInterruptedRunIsNotTakenByAnother() {
         createTwoMirrors();
         west.apply(plan(east, west, "a-1").create().orElseThrow().decide(west.view, stamp()));
