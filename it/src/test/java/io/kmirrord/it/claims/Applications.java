@@ -57,6 +57,10 @@ final class Applications implements AutoCloseable {
         return Observer.topics(partitions);
     }
 
+    List<String> autoCreated() {
+        return List.copyOf(autoCreated);
+    }
+
     /** Returns whether a topic cannot be mirrored, because the destination has another one of that name. */
     boolean hasConflicts() {
         return autoCreated.stream().anyMatch(topic -> !ledger.isDeleted(topic));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.claims;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.it.claims.Damage.Harm;
 import io.kmirrord.it.claims.Ledger.Position;
 import io.kmirrord.it.fixture.Console;
 import java.util.ArrayList;
@@ -60,7 +62,7 @@ record Moves(Flow flow, Faults faults) {
         } else if (exitCode == REJECTED) {
             exitCode = runFailover("failover");
         }
-        if (exitCode != 0) {
+        if (exitCode != 0 && exitCode != PARTIAL_SUCCESS) {
             flow.violation("failover exits with " + exitCode + " although the destination is complete");
         }
         flow.writers().finish();
@@ -74,7 +76,20 @@ record Moves(Flow flow, Faults faults) {
             flow.limited()
                     .ifPresent(topic -> topic.checkBound(Operator.json(result), command.endsWith("--consistent")));
         }
+        if (result.exitCode() == PARTIAL_SUCCESS && !namesMissingTopic(Operator.json(result))) {
+            flow.violation(command + " exits with 7 although the destination is complete");
+        }
         return result.exitCode();
+    }
+
+    /** A mirror that is cut off does not learn that a missing topic has been deleted since. */
+    private boolean namesMissingTopic(JsonNode report) {
+        List<TopicPartition> absent = new ArrayList<>(flow.applications().partitions());
+        absent.removeAll(flow.destination().partitions());
+        List<String> missing = new ArrayList<>(Observer.topics(absent));
+        missing.addAll(flow.applications().autoCreated());
+        missing.addAll(flow.ledger().deletedTopics().keySet());
+        return missing.stream().anyMatch(topic -> new Damage(topic, Harm.ABSENT, "is absent").isNamedIn(report));
     }
 
     /** Makes the source a mirror of the destination, after a promotion or failover. */
