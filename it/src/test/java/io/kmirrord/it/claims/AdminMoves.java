@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private static final int REJECTED = 3;
-    private static final int TIMEOUT = 6;
+
     private static final int PARTIAL_SUCCESS = 7;
     private static final int NOT_MOVED = 8;
 
@@ -98,6 +98,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private Optional<Console> open(String command, String progress, List<String> options) {
         List<AdminStep> pending = new ArrayList<>(step.meanwhile());
         List<AdminStep> concurrent = new ArrayList<>();
+        StringBuilder progressed = new StringBuilder();
         Map<String, TopicRules> before = TopicRules.of(flow.active().cluster());
         Consumer<String> administrator = line -> {
             if (line.contains(progress) && !pending.isEmpty()) {
@@ -111,7 +112,8 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         };
         Console result = insist(command, overrides -> {
             Console attempt = flow.operator().runWith(administrator, command, words(options, overrides));
-            if (isBlocked(attempt)) {
+            progressed.append(attempt.err());
+            if (isBlocked(attempt) && progressed.indexOf(Moves.COMMITTED) < 0) {
                 concurrent.clear();
             }
             return attempt;
@@ -140,6 +142,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         Set<String> accepted = new TreeSet<>();
         // A blocked move can wait for its whole timeout, so only one that fails without a cause gets a long one.
         boolean patient = false;
+        boolean committed = false;
         for (int attempt = 1; ; attempt++) {
             List<String> options =
                     new ArrayList<>(List.of("--yes", "-o", "json", "--timeout", patient ? "90s" : "15s"));
@@ -147,14 +150,19 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
                 options.addAll(List.of("--accept", String.join(",", accepted)));
             }
             Console result = run.apply(options);
-            List<String> causes = isBlocked(result) ? causes(result) : List.of();
+            committed |= result.err().contains(Moves.COMMITTED);
+            List<String> causes = isBlocked(result) || committed ? causes(result) : List.of();
             if (result.exitCode() == 0
                     || result.exitCode() == PARTIAL_SUCCESS
                     || attempt == ATTEMPTS
                     || (patient && causes.isEmpty())) {
                 return result;
             }
-            patient = causes.isEmpty() && !(result.exitCode() == TIMEOUT && repairAfterCommit(result));
+            patient = causes.isEmpty();
+            if (committed) {
+                causes.forEach(topic -> repairAfterCommit(topic, result.out()));
+                continue;
+            }
             if (isBlocked(result) && flow.isMirrored()) {
                 new Audit(flow).onlyActiveIsWritable("a blocked " + command);
                 if (result.out()
@@ -169,24 +177,17 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         }
     }
 
-    /** Follows the advice of a switchover whose source was changed after the commit; returns whether there was any. */
-    private boolean repairAfterCommit(Console result) {
-        boolean deletes =
-                result.out().contains("delete it on " + flow.active().cluster().name());
-        boolean widens = result.out()
-                .contains("add the missing partitions on "
-                        + flow.standby().cluster().name());
-        for (String topic : causes(result)) {
-            if (deletes) {
-                flow.active().delete(topic);
-            } else if (widens) {
-                flow.standby()
-                        .widen(
-                                topic,
-                                flow.active().partitions(topic) - flow.standby().partitions(topic));
-            }
+    /** Follows the advice of a switchover whose source was changed after the commit. */
+    private void repairAfterCommit(String topic, String advice) {
+        if (advice.contains("delete it on " + flow.active().cluster().name())) {
+            flow.active().delete(topic);
+        } else if (advice.contains(
+                "add the missing partitions on " + flow.standby().cluster().name())) {
+            flow.standby()
+                    .widen(
+                            topic,
+                            flow.active().partitions(topic) - flow.standby().partitions(topic));
         }
-        return deletes || widens;
     }
 
     private static boolean isBlocked(Console result) {
