@@ -14,8 +14,9 @@ record SwitchoverChecks(MirrorVerb verb, PairedCluster destination, boolean conf
      * The result of a comparison.
      *
      * @param problem empty if nothing would be left behind
+     * @param transactionalIds empty if the coordinator did not try to list them
      */
-    record Result(Optional<String> problem, List<String> notes) {}
+    record Result(Optional<String> problem, List<String> notes, Optional<String> transactionalIds) {}
 
     /** Throws NO_SWITCHOVER unless the coordinator is running and serves these checks. */
     void requireCoordinator() {
@@ -42,7 +43,8 @@ record SwitchoverChecks(MirrorVerb verb, PairedCluster destination, boolean conf
                                 (key, outcome) -> result(outcome)))
                 .orElseGet(() -> new Result(
                         Optional.of("the mirror's coordinator on " + destination.name() + " did not respond in time"),
-                        List.of()));
+                        List.of(),
+                        Optional.empty()));
     }
 
     private static Result result(RecordValue.Outcome outcome) {
@@ -51,6 +53,7 @@ record SwitchoverChecks(MirrorVerb verb, PairedCluster destination, boolean conf
                 outcome.details()
                         .getOrDefault(DaemonRequest.PromotionCheck.NOTES, "")
                         .lines()
-                        .toList());
+                        .toList(),
+                Optional.ofNullable(outcome.details().get(DaemonRequest.SwitchoverCheck.TRANSACTIONAL_IDS)));
     }
 }

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 /** The steps of a switchover (hazards.md#abort-against-commit). For one thread; blocks. */
 final class SwitchoverRun {
     private static final String VERB = SwitchoverCommand.VERB;
+    private static final String TO_RESTART = "transactional ids to restart";
     private static final String AGAIN = "run the same command again to complete the switchover";
 
     /** The time by which a hold outlives the command's own timeout, so that a running command reopens the source first. */
@@ -57,7 +58,8 @@ final class SwitchoverRun {
     private final HoldRequests requests;
 
     private final Set<String> notes = new LinkedHashSet<>();
-    private final Map<String, String> details = new TreeMap<>();
+    private final Map<String, String> details = new TreeMap<>(Map.of(
+            TO_RESTART, "unknown (the switchover is already committed, or the coordinator is older than 0.4.0)"));
     private List<MoveFinding> findings = List.of();
 
     SwitchoverRun(
@@ -140,6 +142,7 @@ final class SwitchoverRun {
                         List.copyOf(notes),
                         plan.roles())
                 .with(older.notes(), older.details())
+                .with(List.of(), details)
                 .withFindings(findings));
     }
 
@@ -247,9 +250,14 @@ final class SwitchoverRun {
                     CliError.NO_SWITCHOVER.with(verb.mirror, result.problem().get());
             throw blocked.withRemedy(blocked.remedy() + ". To leave a topic behind, select the others with --topics");
         }
-        notes.addAll(result.notes());
+        report(result);
         findings =
                 pair.here().change(destination -> check(destination).require(change.timeout(), CliError.NO_SWITCHOVER));
+    }
+
+    private void report(SwitchoverChecks.Result result) {
+        notes.addAll(result.notes());
+        result.transactionalIds().ifPresent(ids -> details.put(TO_RESTART, ids));
     }
 
     private MoveCheck check(Destination destination) {
@@ -276,7 +284,7 @@ final class SwitchoverRun {
             step("replicating the remaining records and group offsets");
             SwitchoverChecks.Result result =
                     checks.run(plan.mirrored(), true, PromotionCheck.BEFORE_STOP, left.get(), interrupted);
-            notes.addAll(result.notes());
+            report(result);
             problem = result.problem();
             if (problem.isEmpty()) {
                 step("committing");
@@ -359,7 +367,12 @@ final class SwitchoverRun {
     private void compare(SwitchoverPlan plan, Stamp stopped) {
         SwitchoverChecks.Result result =
                 incomplete(() -> checks.run(patterns.texts(), true, stopped.nowMs(), change.timeout(), AGAIN));
-        notes.addAll(result.notes());
+        report(result);
+        if (!plan.direction().started().isEmpty()) {
+            // Mirroring a topic back replaces its producer state on the old source.
+            String gap = "unknown for topics that are already mirrored back";
+            details.put(TO_RESTART, plan.direction().topics().isEmpty() ? gap : details.get(TO_RESTART) + "; " + gap);
+        }
         if (result.problem().isPresent()) {
             details.put(ChangeReport.LEFT_BEHIND, result.problem().get());
             notes.add("what to do: resolve what is listed, then " + AGAIN);

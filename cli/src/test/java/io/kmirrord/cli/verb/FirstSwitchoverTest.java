@@ -125,6 +125,11 @@ final class FirstSwitchoverTest {
     }
 
     @Test
+    void transactionalIdsAreUnknownIfAnOlderCoordinatorDoesNotListThem() {
+        assertThat(run(ExitCode.OK, "plan switchover west")).contains("transactional ids to restart: unknown");
+    }
+
+    @Test
     void anotherClusterIsNotPrepared() {
         west.state.clusterId("north-id");
         run(ExitCode.REFUSED, "plan switchover west --prepare");

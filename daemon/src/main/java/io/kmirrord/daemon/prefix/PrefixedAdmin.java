@@ -10,6 +10,7 @@ import io.kmirrord.daemon.sync.configs.ConfigChange;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.statemachine.settings.TopicNames;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,16 @@ public record PrefixedAdmin(SourceAdmin source, TopicNames names) implements Sou
     public CompletableFuture<Map<TopicPartition, List<String>>> producers(Set<TopicPartition> requested, long sinceMs) {
         Renaming<TopicPartition> partitions = Renaming.ofPartitions(names);
         return source.producers(partitions.source(requested), sinceMs).thenApply(partitions::local);
+    }
+
+    @Override
+    public CompletableFuture<Set<Long>> transactionalProducers(Set<TopicPartition> partitions, Duration timeout) {
+        return source.transactionalProducers(Renaming.ofPartitions(names).source(partitions), timeout);
+    }
+
+    @Override
+    public CompletableFuture<Map<Long, String>> transactionalIds(Set<Long> producerIds, Duration timeout) {
+        return source.transactionalIds(producerIds, timeout);
     }
 
     @Override

@@ -144,6 +144,16 @@ public final class AdminSource implements SourceAdmin {
         });
     }
 
+    @Override
+    public CompletableFuture<Set<Long>> transactionalProducers(Set<TopicPartition> partitions, Duration timeout) {
+        return made().thenCompose(made -> AdminTransactions.producers(made, partitions, timeout));
+    }
+
+    @Override
+    public CompletableFuture<Map<Long, String>> transactionalIds(Set<Long> producerIds, Duration timeout) {
+        return made().thenCompose(made -> AdminTransactions.ids(made, producerIds, timeout));
+    }
+
     private static List<String> writers(List<ProducerState> producers, long sinceMs) {
         List<String> texts = new ArrayList<>();
         for (ProducerState producer : producers) {

@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import io.kmirrord.daemon.sync.acls.SourceAcls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,15 @@ public interface SourceAdmin extends AutoCloseable {
      *     that do not answer are left out, as are all of sources before 2.8
      */
     CompletableFuture<Map<TopicPartition, List<String>>> producers(Set<TopicPartition> partitions, long sinceMs);
+
+    /** Requests the producer ids that have written transactions to partitions and have not expired; fails if any partition does. */
+    CompletableFuture<Set<Long>> transactionalProducers(Set<TopicPartition> partitions, Duration timeout);
+
+    /**
+     * Requests the transactional ids of at least one producer id. Brokers omit, without an error, those that our principal may not
+     * describe.
+     */
+    CompletableFuture<Map<Long, String>> transactionalIds(Set<Long> producerIds, Duration timeout);
 
     @Override
     void close();

@@ -7,12 +7,16 @@ import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import io.kmirrord.daemon.sync.acls.SourceAcls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /** Admin side of a source in memory. Thread-safe by one lock. */
 public final class FakeAdmin implements SourceAdmin {
@@ -24,6 +28,22 @@ public final class FakeAdmin implements SourceAdmin {
     private final FakeAccounts accounts = new FakeAccounts();
     private final FakeAcls acls = new FakeAcls("source");
     private final Map<TopicPartition, List<String>> producers = new HashMap<>();
+    private final Map<TopicPartition, Set<Long>> transactional = new HashMap<>();
+    private final Map<Long, String> transactionalIds = new HashMap<>();
+    private CompletableFuture<?> transactionResponses = CompletableFuture.completedFuture(true);
+
+    /** Adds a transactional producer; its id is null if the source does not list it. */
+    public synchronized void transactional(TopicPartition partition, long producerId, @Nullable String id) {
+        transactional.computeIfAbsent(partition, key -> new HashSet<>()).add(producerId);
+        if (id != null) {
+            transactionalIds.put(producerId, id);
+        }
+    }
+
+    /** Makes requests about transactions fail or hang as a future does. */
+    public synchronized void transactionResponses(CompletableFuture<?> responses) {
+        transactionResponses = responses;
+    }
 
     public FakeGroups fake() {
         return groups;
@@ -104,6 +124,21 @@ public final class FakeAdmin implements SourceAdmin {
         Map<TopicPartition, List<String>> found = new HashMap<>(producers);
         found.keySet().retainAll(partitions);
         return CompletableFuture.completedFuture(found);
+    }
+
+    @Override
+    public synchronized CompletableFuture<Set<Long>> transactionalProducers(
+            Set<TopicPartition> partitions, Duration timeout) {
+        return transactionResponses.thenApply(ready -> partitions.stream()
+                .flatMap(partition -> transactional.getOrDefault(partition, Set.of()).stream())
+                .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public synchronized CompletableFuture<Map<Long, String>> transactionalIds(Set<Long> producerIds, Duration timeout) {
+        Map<Long, String> found = new HashMap<>(transactionalIds);
+        found.keySet().retainAll(producerIds);
+        return transactionResponses.thenApply(ready -> found);
     }
 
     @Override

@@ -41,8 +41,10 @@ final class ConnectWorker implements AutoCloseable {
         this.dir = dir;
     }
 
-    ProcessSpec command(String bootstrap) throws IOException {
-        Path settings = Files.writeString(dir.resolve("worker.properties"), """
+    /** @param overrides further lines of the worker's properties */
+    ProcessSpec command(String bootstrap, String... overrides) throws IOException {
+        Path settings = Files.writeString(
+                dir.resolve("worker.properties"), """
                 bootstrap.servers=%1$s
                 listeners=%2$s
                 group.id=%3$s
@@ -58,7 +60,7 @@ final class ConnectWorker implements AutoCloseable {
                 key.converter=org.apache.kafka.connect.storage.StringConverter
                 value.converter=org.apache.kafka.connect.storage.StringConverter
                 plugin.discovery=service_load
-                """.formatted(bootstrap, url, ID));
+                """.formatted(bootstrap, url, ID) + String.join("\n", overrides));
         // MirrorMaker's class path contains the Connect runtime, which must have the version of the connectors.
         KafkaVersion version = Versions.DESTINATIONS.stream()
                 .filter(one -> one.major() == 4 && one.minor() == 3)

@@ -39,6 +39,7 @@ public final class MoveTable {
             MoveRule.SURROUNDINGS,
             Set.of(
                     "ACLS_VANISHED",
+                    "CONNECT_ON_BOTH",
                     "DELETED_ON_SOURCE",
                     "DELETION_UNCONFIRMED",
                     "DESTINATION_UNAUTHORIZED",

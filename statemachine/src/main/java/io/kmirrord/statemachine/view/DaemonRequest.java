@@ -186,6 +186,9 @@ public sealed interface DaemonRequest extends RecordValue {
     record SwitchoverCheck(
             List<String> topics, boolean fenced, boolean confirmConsumers, long stoppedMs, long expiresMs)
             implements CoordinatorRequest {
+        /** Key among the details of an outcome that is done. Absent while neither cluster is writable, and before 0.4.0. */
+        public static final String TRANSACTIONAL_IDS = "transactionalIds";
+
         public SwitchoverCheck {
             topics = List.copyOf(topics);
         }

@@ -44,8 +44,9 @@ final class GroupsLeft {
 
     private static final String UNREADABLE = "UNREADABLE";
 
-    /** Only reported, because the operator chose the mirror's topics. */
-    private static final Set<String> STREAMS_TOPICS = Set.of("STREAMS_TOPICS_MISSING", "STREAMS_TOPICS_PREFIXED");
+    /** Only reported, because the operator chose the mirror's topics and where Connect runs. */
+    private static final Set<String> ONLY_REPORTED =
+            Set.of("CONNECT_ON_BOTH", "STREAMS_TOPICS_MISSING", "STREAMS_TOPICS_PREFIXED");
 
     private final Map<TopicPartition, Long> ends;
     private final Rule rule;
@@ -134,7 +135,7 @@ final class GroupsLeft {
             } else if (one.kind().equals("group") && one.reason().equals(UNREADABLE)) {
                 // The source no longer lists a group that our principal may not describe, so only the sync knows it.
                 obstacles.add(Obstacle.passing(text));
-            } else if (STREAMS_TOPICS.contains(one.reason())) {
+            } else if (ONLY_REPORTED.contains(one.reason())) {
                 notes.add(text);
             } else if (one.kind().equals("group")) {
                 reasons.put(one.name(), one.text());

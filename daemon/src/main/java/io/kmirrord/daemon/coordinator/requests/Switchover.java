@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.DaemonRequest.SwitchoverCheck;
+import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +21,8 @@ import org.apache.kafka.common.TopicPartition;
  * the result. Confined to one thread; blocks.
  */
 public final class Switchover extends RepeatedCheck.Check {
+    private static final long LISTING_MS = 5_000;
+
     private final Surveyor surveyor;
     private final List<Rounds> offsets;
     private final List<Rounds> settings;
@@ -43,10 +46,13 @@ public final class Switchover extends RepeatedCheck.Check {
         return request.stoppedMs() != PromotionCheck.BEFORE_STOP;
     }
 
-    /** Short while producers are waiting. */
+    private boolean producersWait() {
+        return request.fenced() && !afterStop();
+    }
+
     @Override
     Duration pause() {
-        return Duration.ofMillis(request.fenced() && !afterStop() ? 100 : 1_000);
+        return Duration.ofMillis(producersWait() ? 100 : 1_000);
     }
 
     @Override
@@ -71,7 +77,21 @@ public final class Switchover extends RepeatedCheck.Check {
             found.addAll(groups.obstacles());
             notes.addAll(groups.notes());
         }
-        return new RepeatedCheck.Compared(found, records.done(ends.keySet(), notes));
+        Outcome done = records.done(ends.keySet(), notes);
+        if (found.isEmpty() && !producersWait()) {
+            Map<String, String> details = new HashMap<>(done.details());
+            details.put(
+                    SwitchoverCheck.TRANSACTIONAL_IDS,
+                    TransactionalIds.describe(calls.source()::admin, ends.keySet(), listingLimit()));
+            done = new Outcome(done.done(), done.message(), done.nodeId(), done.atMs(), details);
+        }
+        return new RepeatedCheck.Compared(found, done);
+    }
+
+    /** The listing only informs, so it must leave time to write the outcome. */
+    private Duration listingLimit() {
+        long leftMs = request.expiresMs() - surveyor.calls().nowMs();
+        return Duration.ofMillis(Math.max(0, Math.min(LISTING_MS, leftMs / 4)));
     }
 
     private GroupsLeft.Rule rule() {

@@ -45,6 +45,7 @@ public final class GroupSync implements AutoCloseable {
     private final OffsetRefresh refresh;
     private final GroupConfigSync configs;
     private final StreamsCheck streams;
+    private final ConnectSinks sinks = new ConnectSinks();
     private final Rounds rounds;
     private final ReportWriter reports;
     /** Topics of this round that were deleted here, and made anew by somebody else. */
@@ -169,6 +170,7 @@ public final class GroupSync implements AutoCloseable {
     /** Syncs and checks what else the groups of a round depend on. */
     private List<Skipped> beyondOffsets(GroupRound round, GroupSettings settings) {
         List<Skipped> skipped = new ArrayList<>(streams.run(round));
+        skipped.addAll(sinks.run(round, parts.state().nowMs()));
         Set<String> configured = settings.configs() ? round.configured() : Set.of();
         if (!configured.isEmpty()) {
             skipped.addAll(configs.run(

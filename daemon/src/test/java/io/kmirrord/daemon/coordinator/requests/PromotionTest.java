@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -173,6 +174,21 @@ final class PromotionTest {
 
         site.queue.repeat(() -> site.clock.addAndGet(400), Duration.ofMillis(100));
         assertThat(left(switchover(true, PromotionCheck.BEFORE_STOP))).contains("a-0 has an open transaction");
+    }
+
+    @Test
+    void transactionalIdsAreNotListedWhileProducersWaitAndNeverBlockASwitchover() {
+        String key = DaemonRequest.SwitchoverCheck.TRANSACTIONAL_IDS;
+        source.transactional(A0, 1, "orders");
+        assertThat(switchover(false, PromotionCheck.BEFORE_STOP).details()).containsEntry(key, "orders");
+        assertThat(switchover(true, PromotionCheck.BEFORE_STOP).details())
+                .containsKey(PromotionCheck.NOTES)
+                .doesNotContainKey(key);
+
+        source.transactionResponses(new CompletableFuture<>());
+        RecordValue.Outcome silent = switchover(false, PromotionCheck.BEFORE_STOP);
+        assertThat(silent.done()).isTrue();
+        assertThat(silent.details().get(key)).startsWith("unknown");
     }
 
     @Test

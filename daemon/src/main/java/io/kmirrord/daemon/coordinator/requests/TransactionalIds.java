@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.requests;
+
+import static io.kmirrord.daemon.shard.Calls.await;
+
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.source.SourceAdmin;
+import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statetopic.kafka.Problems;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Names the transactional producers of a switchover's partitions, which the destination will reject until they initialize again. It
+ * starts from the partitions: READ on a topic shows all its producers, whereas an empty list of transactions may only mean a missing
+ * permission. Confined to one thread; blocks.
+ */
+final class TransactionalIds {
+    /** A response has every producer of each partition, also the idempotent ones. */
+    private static final int PARTITIONS_PER_REQUEST = 500;
+
+    /** A Flink sink can use a new id for every checkpoint. */
+    private static final int MAX_PRODUCERS = 10_000;
+
+    private static final int SHOWN = 50;
+    private static final String LIST_ALL = "run `kafka-transactions.sh list` on the old source";
+
+    private final SourceAdmin source;
+    private final long endNs;
+
+    private TransactionalIds(SourceAdmin source, long endNs) {
+        this.source = source;
+        this.endNs = endNs;
+    }
+
+    /** Returns one line of bounded length. A failure or the end of the time limit makes it "unknown", with the reason. */
+    static String describe(Supplier<SourceAdmin> source, Collection<TopicPartition> partitions, Duration limit) {
+        long endNs = System.nanoTime() + limit.toNanos();
+        try {
+            return new TransactionalIds(source.get(), endNs).list(List.copyOf(partitions));
+        } catch (NoAnswerException e) {
+            return unknown(
+                    e.reason() instanceof TimeoutException
+                            ? "not listed within " + limit.toMillis() + " ms"
+                            : Printable.shortLine(Problems.text(e.reason())));
+        }
+    }
+
+    private static String unknown(String why) {
+        return "unknown (" + why + "); " + LIST_ALL;
+    }
+
+    private String list(List<TopicPartition> partitions) {
+        Set<Long> producers = new HashSet<>();
+        for (int from = 0; from < partitions.size(); from += PARTITIONS_PER_REQUEST) {
+            Set<TopicPartition> some =
+                    new HashSet<>(partitions.subList(from, Math.min(partitions.size(), from + PARTITIONS_PER_REQUEST)));
+            producers.addAll(request(left -> source.transactionalProducers(some, left)));
+            if (producers.size() > MAX_PRODUCERS) {
+                return unknown("more than " + Plural.of(MAX_PRODUCERS, "transactional producer"));
+            }
+        }
+        return producers.isEmpty()
+                ? "none among the recent producers of these topics"
+                : text(producers, request(left -> source.transactionalIds(producers, left)));
+    }
+
+    private <T> T request(Function<Duration, CompletableFuture<T>> call) {
+        Duration left = Duration.ofNanos(endNs - System.nanoTime());
+        // The client's own timeout does not cover connecting.
+        return await(() -> left.isNegative()
+                ? CompletableFuture.<T>failedFuture(new TimeoutException())
+                : call.apply(left).orTimeout(left.toNanos(), TimeUnit.NANOSECONDS));
+    }
+
+    private static String text(Set<Long> producers, Map<Long, String> ids) {
+        List<String> parts = new ArrayList<>();
+        if (!ids.isEmpty()) {
+            String shown = ids.values().stream()
+                    .sorted()
+                    .limit(SHOWN)
+                    .map(Printable::shortLine)
+                    .collect(Collectors.joining(", "));
+            parts.add(ids.size() > SHOWN ? shown + " and " + (ids.size() - SHOWN) + " more (" + LIST_ALL + ")" : shown);
+        }
+        long unnamed = producers.stream()
+                .filter(producer -> !ids.containsKey(producer))
+                .count();
+        if (unnamed > 0) {
+            parts.add("unknown for " + Plural.of(unnamed, "producer id")
+                    + " (no longer in use, or the mirror's principal lacks DESCRIBE on the transactional id)");
+        }
+        return String.join("; ", parts);
+    }
+}
