@@ -162,6 +162,9 @@ class TopicLivesIT {
         run("west", "config " + reverse + " --set topic.config.retention.ms=1000 --set on.source.shrink=apply");
         run("west", "sync " + reverse);
         awaitOffset("west", topic, OffsetSpec.earliest(), 101);
+        // Otherwise the next mark expires before east has replicated it, which is a gap.
+        run("west", "config " + reverse + " --set topic.config.retention.ms=3600000");
+        run("west", "sync " + reverse);
 
         switchover("west", reverse);
 
