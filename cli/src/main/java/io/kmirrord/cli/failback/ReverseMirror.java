@@ -283,8 +283,13 @@ public record ReverseMirror(
                                 .filter(topic -> back.source(topic).isPresent() && !absent.contains(topic)))
                 .filter(topic -> !own.contains(topic) && includes.matches(topic) && !excluded.matches(topic));
         Set<String> known = mirrored(direction.returned()).collect(Collectors.toSet());
+        // A mirror keeps what its patterns covered (I16): the topic may be an application's from just before a
+        // disaster.
+        TopicPatterns covered = Patterns.parse(
+                existing.map(mirror -> mirror.definition().started()).orElse(List.of()));
         List<String> local = localTopics(forward)
                 .flatMap(topic -> back.local(topic).stream())
+                .filter(topic -> !covered.matches(topic))
                 .filter(topic -> !own.contains(topic)
                         && !known.contains(topic)
                         && includes.matches(topic)

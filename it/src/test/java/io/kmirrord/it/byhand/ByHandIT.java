@@ -267,9 +267,11 @@ class ByHandIT {
                         () -> fixture.destinationOffsets().of(List.of("ended")).size() == 2))
                 .isTrue();
         Records.write(fixture.destination(), new TopicPartition("ended", 1), 10, 10);
+        sync();
+        assertThat(fixture.notSynced()).doesNotContain("'ended'");
         admin.deleteTopics(List.of("ended")).all().get();
         sync();
         assertThat(exists("ended")).isFalse();
-        assertThat(fixture.notSynced()).doesNotContain("'ended'");
+        awaitReported("'ended' is stopped and exists only on the source");
     }
 }

@@ -19,6 +19,7 @@ import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -156,7 +157,17 @@ public final class DiscoveryJob {
         DestinationAccess.Described destination = describe(names);
         missing.compare(facts, source, destination);
         DiscoveryPlan plan = DiscoveryPlan.of(facts, settings, scope, source, destination);
-        plan.refused().forEach(notes::topic);
+        plan.refused().forEach((topic, why) -> {
+            // The topic in the way may be one that was promoted, which the usual advice would replace.
+            DesiredTopic former =
+                    facts.own().containsKey(topic) ? null : stored.own().get(topic);
+            notes.topic(
+                    topic,
+                    former != null && why.code() == Refusal.Code.EXISTS_AT_DESTINATION
+                            ? new Refusal(
+                                    why.code(), TopicIdentity.recreated(former).text())
+                            : why);
+        });
         return new DiscoveryWrites(calls, claims, notes, facts, settings, plan).run();
     }
 

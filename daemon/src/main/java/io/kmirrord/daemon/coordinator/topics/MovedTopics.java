@@ -4,6 +4,8 @@ package io.kmirrord.daemon.coordinator.topics;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.job.NameList;
+import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the topics that a start without {@code --topics} leaves alone, because their applications have moved to the destination.
@@ -46,12 +49,28 @@ final class MovedTopics {
                             && there.id().equals(topic.id());
                 })
                 .toList();
-        // With nothing else to start, the command can only mean to restart the whole mirror.
-        if (facts.isOver() && candidates.size() == matching.size()) {
+        // After one command has moved everything, a start can only mean to undo that.
+        boolean together = facts.own().values().stream()
+                        .filter(own -> moved.contains(own.topic()))
+                        .map(StateView.DesiredTopic::atMs)
+                        .distinct()
+                        .count()
+                == 1;
+        if (facts.isOver() && together && candidates.size() == matching.size()) {
             return Optional.of(Set.of());
         }
         // A topic that the source has taken back since is a standby again.
         return new LocalSurvey(calls, candidates, destination).run(mayWait).map(local -> skipped(local, planned));
+    }
+
+    /** Returns the rejection of a start that would leave a stopped mirror as it is; null for any other. */
+    static @Nullable Refusal nothingElse(MirrorFacts facts, StartPlan plan) {
+        return facts.isOver() && plan.start().isEmpty() && !plan.moved().isEmpty()
+                ? new Refusal(
+                        Refusal.Code.NO_TOPIC,
+                        "no topic can start, because the destination has taken over " + NameList.of(plan.moved())
+                                + "; only if their applications use the source, start them with --topics")
+                : null;
     }
 
     /** A failover may have been a drill. If clients have written since, the start's confirmation of that loss decides. */

@@ -182,7 +182,9 @@ public final class StartJob {
         Map<String, Map<Integer, Long>> chosen = ChosenStarts.read(calls, plan.start(), request.fromMs());
         // Before anything is fenced: whoever did not mean to start goes on writing.
         StartConsent consent = StartConsent.read(calls, local);
-        Refusal loss = consent.refusal(calls.mirror(), request);
+        Refusal loss = plan.start().isEmpty()
+                ? MovedTopics.nothingElse(facts, plan)
+                : consent.refusal(calls.mirror(), request);
         if (start.isPreview()) {
             LocalSurvey.requireTruncatable(calls, local);
             if (nodes != null) {

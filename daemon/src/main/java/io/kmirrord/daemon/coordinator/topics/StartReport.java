@@ -116,7 +116,7 @@ final class StartReport {
                         + NameList.of(dropped.entrySet().stream()
                                 .map(topic -> topic.getKey() + " (" + topic.getValue() + ")")
                                 .toList())
-                        + "; to keep one, set it on the source topic, or as topic.config.KEY on the mirror";
+                        + "; to keep one, set it on the source topic";
     }
 
     private String refusals() {

@@ -59,7 +59,7 @@ public final class TopicIdentity {
                 "topic '" + own.topic()
                         + "' was deleted and recreated on the source, and the new topic is not replicated; "
                         + (own.state() == Desired.STOPPED ? "" : "stop it, then ")
-                        + "exclude it, or delete the old topic on the destination if its records are not needed and start it again");
+                        + "exclude it. Only if no application uses the destination's topic and its records are not needed, delete that topic and start it again");
     }
 
     private static Refusal deleted(String topic, boolean stopped) {
@@ -76,6 +76,9 @@ public final class TopicIdentity {
         return new Refusal(
                 Refusal.Code.EXISTS_AT_DESTINATION,
                 "topic '" + topic + "' was deleted on the destination, and another topic now has its name"
-                        + (stopped ? ". " : "; stop it in this mirror. ") + TopicCheck.replacement(topic));
+                        + (stopped
+                                ? "; exclude it, or see what mirrorctl start --topics " + topic
+                                        + " --dry-run reports if its applications use the source"
+                                : "; stop it in this mirror. " + TopicCheck.replacement(topic)));
     }
 }

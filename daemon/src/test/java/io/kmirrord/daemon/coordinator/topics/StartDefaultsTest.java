@@ -50,7 +50,9 @@ final class StartDefaultsTest {
     }
 
     private RecordValue.Outcome start() {
-        return start(0);
+        RecordValue.Outcome outcome = start(0);
+        assertThat(outcome.done()).as(outcome.message()).isTrue();
+        return outcome;
     }
 
     private RecordValue.Outcome start(long confirmedLoss) {
@@ -76,10 +78,7 @@ final class StartDefaultsTest {
                         Duration.ofSeconds(30),
                         () -> site.topic.ask(view -> view.get(key).isPresent())))
                 .isTrue();
-        RecordValue.Outcome outcome =
-                (RecordValue.Outcome) site.topic.ask(view -> view.get(key)).orElseThrow();
-        assertThat(outcome.done()).as(outcome.message()).isTrue();
-        return outcome;
+        return (RecordValue.Outcome) site.topic.ask(view -> view.get(key)).orElseThrow();
     }
 
     @ParameterizedTest(name = "edition {0}, setting {1}, source {2}, default {3}: {4}")
@@ -179,5 +178,19 @@ final class StartDefaultsTest {
         site.destination.write("a", 0, 102);
 
         assertThat(start(1).details()).containsEntry("topics", started);
+    }
+
+    @Test
+    void aStartAfterTheLastWaveIsRejected() {
+        site.topic.put(
+                new RecordKey.MirrorTopic("m", "b", 7, 1, "later"),
+                new RecordValue.MirrorTopic(new UUID(2, 2), Desired.STOPPED, false, false, 50));
+        operation("later", "promote", true);
+        stoppedBy("promote", true);
+
+        RecordValue.Outcome outcome = start(0);
+
+        assertThat(outcome.done()).isFalse();
+        assertThat(outcome.message()).contains("taken over a;", "--topics");
     }
 }
