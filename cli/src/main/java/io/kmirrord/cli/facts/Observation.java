@@ -48,6 +48,10 @@ public record Observation(
     /** A daemon writes progress of each mirror every 10 s; both times are of its own clock. */
     private static final long REPORTS_MS = 30_000;
 
+    public Observation {
+        facts = facts.within(topics);
+    }
+
     /** Returns this with another state of the mirror. */
     public Observation with(MirrorSnapshot other) {
         return new Observation(other, progress, heartbeats, topics, minInSync, brokers);
@@ -81,7 +85,9 @@ public record Observation(
             }
         }
         return new Evidence(partitions, facts.notSynced(), coordinated(), nodes(), new Evidence.NotListed(NOT_QUERIED))
-                .only(wanted);
+                .only(wanted)
+                .withoutOutdatedItems(name ->
+                        !topics.getOrDefault(name, DestinationTopic.HIDDEN).isHidden());
     }
 
     /** Returns the newest report of a partition, null if there is none. */

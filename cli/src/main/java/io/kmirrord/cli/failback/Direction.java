@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The cluster that took the selected topics over last, and the cluster that is to mirror them from it. Immutable. */
 public final class Direction {
@@ -56,10 +57,15 @@ public final class Direction {
                 addStarted(reverse);
             } else if (own.mirror().drilled().contains(name)) {
                 drilled.add(own);
-            } else if (ahead || !own.isStopped() || own.isUnseenBy(reverse)) {
+            } else if (ahead || (!isOfEarlierTopic(own, reverse) && (!own.isStopped() || own.isUnseenBy(reverse)))) {
                 addTakenOver(own);
             }
         }
+    }
+
+    /** The stop of a deleted topic says nothing about its successor of the same name, which was mirrored in the other direction. */
+    private boolean isOfEarlierTopic(MirrorTopic own, @Nullable MirrorTopic reverse) {
+        return reverse != null && active.partitions(own) == 0 && active.partitions(reverse) > 0;
     }
 
     private void addStarted(MirrorTopic reverse) {
@@ -95,7 +101,9 @@ public final class Direction {
             leaveOut(
                     own,
                     "the clusters have different topics of this name",
-                    "delete it on " + returned.name() + " if its records are not needed, then retry");
+                    own.isFollowing()
+                            ? fromScratch(own)
+                            : "delete it on " + returned.name() + " if its records are not needed, then retry");
         } else if (returned.partitions(own) > active.partitions(own)) {
             leaveOut(
                     own,
@@ -104,6 +112,15 @@ public final class Direction {
         } else {
             pending.add(own);
         }
+    }
+
+    /** Before a switchover, the applications still use the cluster that is to return, so its topic must stay. */
+    private String fromScratch(MirrorTopic own) {
+        String command = "`mirrorctl --cluster " + active.name() + " %s "
+                + own.mirror().mirror() + " --topics " + own.name() + "`";
+        return "select the other topics with --topics. Or, if its records on " + active.name() + " are not needed, run "
+                + command.replace("%s", "stop") + ", delete it on " + active.name() + ", and run "
+                + command.replace("%s", "start");
     }
 
     private void leaveOut(MirrorTopic own, String reason, String remedy) {

@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,11 @@ public final class FakeAccounts implements ClusterAccounts {
     public synchronized CompletableFuture<Map<String, List<String>>> users() {
         // Map.copyOf takes quadratic time for many numbered names, whose hash codes are adjacent.
         return answer(new HashMap<>(users), userFailure);
+    }
+
+    @Override
+    public Optional<String> ownUser() {
+        return Optional.of("mirror");
     }
 
     private <T> CompletableFuture<T> answer(T value, @Nullable RuntimeException failure) {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private static final int REJECTED = 3;
+
     private static final int PARTIAL_SUCCESS = 7;
     private static final int NOT_MOVED = 8;
 
@@ -97,6 +98,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private Optional<Console> open(String command, String progress, List<String> options) {
         List<AdminStep> pending = new ArrayList<>(step.meanwhile());
         List<AdminStep> concurrent = new ArrayList<>();
+        StringBuilder progressed = new StringBuilder();
         Map<String, TopicRules> before = TopicRules.of(flow.active().cluster());
         Consumer<String> administrator = line -> {
             if (line.contains(progress) && !pending.isEmpty()) {
@@ -110,7 +112,8 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         };
         Console result = insist(command, overrides -> {
             Console attempt = flow.operator().runWith(administrator, command, words(options, overrides));
-            if (isBlocked(attempt)) {
+            progressed.append(attempt.err());
+            if (isBlocked(attempt) && progressed.indexOf(Moves.COMMITTED) < 0) {
                 concurrent.clear();
             }
             return attempt;
@@ -139,6 +142,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         Set<String> accepted = new TreeSet<>();
         // A blocked move can wait for its whole timeout, so only one that fails without a cause gets a long one.
         boolean patient = false;
+        boolean committed = false;
         for (int attempt = 1; ; attempt++) {
             List<String> options =
                     new ArrayList<>(List.of("--yes", "-o", "json", "--timeout", patient ? "90s" : "15s"));
@@ -146,7 +150,8 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
                 options.addAll(List.of("--accept", String.join(",", accepted)));
             }
             Console result = run.apply(options);
-            List<String> causes = isBlocked(result) ? causes(result) : List.of();
+            committed |= result.err().contains(Moves.COMMITTED);
+            List<String> causes = isBlocked(result) || committed ? causes(result) : List.of();
             if (result.exitCode() == 0
                     || result.exitCode() == PARTIAL_SUCCESS
                     || attempt == ATTEMPTS
@@ -154,13 +159,34 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
                 return result;
             }
             patient = causes.isEmpty();
+            if (committed) {
+                causes.forEach(topic -> repairAfterCommit(topic, result.out()));
+                continue;
+            }
             if (isBlocked(result) && flow.isMirrored()) {
                 new Audit(flow).onlyActiveIsWritable("a blocked " + command);
+                if (result.out()
+                        .contains("delete it on " + flow.active().cluster().name())) {
+                    flow.history().violation(command + " advises deleting a topic of the active cluster");
+                }
             }
             boolean prefersRemedy = attempt == 1 && step.choice() % 3 == 0;
             if (!causes.isEmpty() && (prefersRemedy || !accepted.addAll(overrides(result)))) {
                 causes.forEach(this::replicateFromScratch);
             }
+        }
+    }
+
+    /** Follows the advice of a switchover whose source was changed after the commit. */
+    private void repairAfterCommit(String topic, String advice) {
+        if (advice.contains("delete it on " + flow.active().cluster().name())) {
+            flow.active().delete(topic);
+        } else if (advice.contains(
+                "add the missing partitions on " + flow.standby().cluster().name())) {
+            flow.standby()
+                    .widen(
+                            topic,
+                            flow.active().partitions(topic) - flow.standby().partitions(topic));
         }
     }
 
@@ -205,6 +231,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         if (flow.isMirrored() && flow.active().has(topic)) {
             flow.operator().run("start", "--topics", flow.standby().cluster().local(topic));
         }
+        flow.repaired(topic);
     }
 
     private boolean hasMoved(String command, Console result) {

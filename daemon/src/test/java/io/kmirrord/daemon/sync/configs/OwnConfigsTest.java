@@ -10,6 +10,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -217,6 +218,51 @@ final class OwnConfigsTest {
 
         east.configs.set("t", RETENTION, raised);
         assertThat(west.round()).containsExactly("OWN_RETENTION");
+        assertThat(west.settled()).isEqualTo(east.configs.own("t"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delete, compact", "compact, delete"})
+    void aFormerSourceRemovesNothingWhileALaterChangeOfThePolicyIsDelayed(String before, String after) {
+        west.configs.set("t", POLICY, before);
+        east.configs.set("t", POLICY, before);
+        east.create(true);
+        east.round();
+        west.follow();
+        west.round();
+        east.configs.set("t", POLICY, after);
+        west.round();
+
+        assertThat(west.round()).contains("SHRINK_DELAYED").doesNotContain("RETAINS_LESS", "RECORDS_REMOVED");
+        assertThat(west.configs.own("t")).containsEntry(POLICY, "delete").containsEntry(RETENTION, "-1");
+        assertThat(west.settled()).containsEntry(POLICY, after);
+        assertThat(west.settled()).isEqualTo(Map.of(POLICY, after));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "delete, cleanup.policy, compact, retention.ms",
+        "compact, cleanup.policy, delete, min.compaction.lag.ms",
+        "delete, retention.ms, 999999999999, retention.ms"
+    })
+    void theStartRaisesLimitsBeforeTheFirstSync(String policy, String key, String value, String limit) {
+        for (Cluster cluster : List.of(west, east)) {
+            cluster.configs.set("t", POLICY, policy);
+            cluster.configs.set("t", RETENTION, "1000");
+        }
+        east.create(true);
+        east.round();
+        east.configs.set("t", key, value);
+        west.follow();
+        new RaisedRetention("m", () -> east.configs, west::former, west.configs)
+                .apply(Map.of("t", ID), new ConfigSettings(Map.of(), Set.of(), 1, ConfigSettings.OnShrink.DELAY, 1));
+
+        assertThat(west.configs.own("t"))
+                .containsEntry(POLICY, policy)
+                .containsEntry(limit, key.equals(limit) ? value : RaisedRetention.SUSPENDED);
+        west.round();
+        west.round();
+        assertThat(west.configs.own("t")).containsEntry(key, value).doesNotContainValue(RaisedRetention.SUSPENDED);
         assertThat(west.settled()).isEqualTo(east.configs.own("t"));
     }
 
