@@ -295,6 +295,14 @@ public record ReverseMirror(
                         && includes.matches(topic)
                         && !excluded.matches(topic))
                 .toList();
+        long unnamed = StateView.counts(forward.notSynced().values()).getOrDefault(SkipReasons.LOCAL_TOPIC, 0)
+                - localTopics(forward).count();
+        if (unnamed > 0) {
+            notes.add(
+                    "warning: the reverse mirror may replicate " + unnamed + " of the topics that "
+                            + direction.active().name()
+                            + " already had as the standby, because their names are not recorded; exclude them by a pattern with `mirrorctl config --add-exclude`");
+        }
         if (!local.isEmpty()) {
             notes.add("the reverse mirror excludes these topics, which "
                     + direction.active().name() + " already had as the standby: " + Texts.some(local)

@@ -142,7 +142,7 @@ final class SwitchoverRun {
                         List.copyOf(notes),
                         plan.roles())
                 .with(older.notes(), older.details())
-                .with(List.of(), details)
+                .with(plan.reverse().notes(), details)
                 .withFindings(findings));
     }
 
