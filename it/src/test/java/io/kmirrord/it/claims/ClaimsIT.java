@@ -28,7 +28,8 @@ final class ClaimsIT {
             "18760,92480,50334,320536070,608727818,423381,172155,259587,61104,54,52525,22258,51604,11103,91895,87925";
 
     /** The same for {@link AdminScenarioTest}. */
-    static final String ADMIN_SEEDS = "1002433705,1002726149,1002258967,1000330868,1003058076,1000020284";
+    static final String ADMIN_SEEDS =
+            "1002433705,1002726149,1002258967,1000330868,1003058076,1000020284,1000000497,1451571304,1819343408";
 
     /** New seeds come in runs of one layout, because a change of layout starts new clusters. All but the last have another administrator. */
     private static final int RUN = 10;
