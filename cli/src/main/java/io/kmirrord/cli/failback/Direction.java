@@ -101,9 +101,7 @@ public final class Direction {
             leaveOut(
                     own,
                     "the clusters have different topics of this name",
-                    own.isFollowing()
-                            ? fromScratch(own)
-                            : "delete it on " + returned.name() + " if its records are not needed, then retry");
+                    own.isFollowing() ? fromScratch(own) : deleteUnused(own));
         } else if (returned.partitions(own) > active.partitions(own)) {
             leaveOut(
                     own,
@@ -112,6 +110,14 @@ public final class Direction {
         } else {
             pending.add(own);
         }
+    }
+
+    /** While the mirror replicates other topics, a stop does not show which cluster the applications of this one use. */
+    private String deleteUnused(MirrorTopic own) {
+        boolean allStopped =
+                own.mirror().topics().values().stream().allMatch(topic -> topic.state() == Desired.STOPPED);
+        return "delete it on " + (allStopped ? returned.name() : "the cluster that its applications do not use")
+                + " if its records are not needed, then retry";
     }
 
     /** Before a switchover, the applications still use the cluster that is to return, so its topic must stay. */

@@ -165,6 +165,21 @@ final class RoundTripTest {
     }
 
     @Test
+    void norIsAReplacedTopicThatWasStoppedEarlier() {
+        topics.add("a-2");
+        createTwoMirrors();
+        east.desire("a", "a-1", Desired.STOPPED);
+        Side destination =
+                new Side("east", "east-id", east.side().mirrors(), Map.of("a-1", Samples.facts("another", 1)));
+        assertThat(Direction.afterSwitchover(destination, west.side(), List.of("a-1"))
+                        .leftOut()
+                        .get(0)
+                        .remedy())
+                .contains("its applications do not use")
+                .doesNotContain("west");
+    }
+
+    @Test
     void theMirrorOfAnInterruptedRunIsNotTakenByAnother() {
         createTwoMirrors();
         west.apply(plan(east, west, "a-1").create().orElseThrow().decide(west.view, stamp()));
