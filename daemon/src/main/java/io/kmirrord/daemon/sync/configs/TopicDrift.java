@@ -35,12 +35,14 @@ record TopicDrift(TopicConfigs here, ExpectedConfigs expected, ConfigSettings se
         return removals;
     }
 
-    /** The value is still in effect, and by now it is declared or the source has it too. */
+    /** The value or a lower one is in effect, and by now that is declared or the source has it too. */
     private boolean isAccepted(Removal removal) {
         String key = removal.key();
-        return ConfigValues.same(removal.value(), here.effective(key))
+        String value = here.effective(key);
+        boolean lower = value != null && ConfigValues.amount(value).compareTo(ConfigValues.amount(removal.value())) < 0;
+        return (lower || ConfigValues.same(removal.value(), value))
                 && (ExpectedConfigs.isDeclared(key, here, settings)
-                        || ConfigValues.same(removal.value(), expected.values().get(key)));
+                        || ConfigValues.same(value, expected.values().get(key)));
     }
 
     /** What a short lag removed early, the source may remove too once its own lag has elapsed. */

@@ -99,6 +99,7 @@ final class LostBeginningsTest {
 
     @Test
     void historyThatTheDestinationsDefaultDeletedIsAFindingUntilTheOperatorChoosesThatRetention() {
+        site.states.configure("m", "source", Map.of("configs.sync.interval.ms", "100"), List.of("a"));
         site.source.admin().fakeConfigs().inherit("retention.ms", "-1");
         site.configs.inherit("retention.bytes", "1000");
         assertThat(Poll.until(
@@ -106,6 +107,12 @@ final class LostBeginningsTest {
                         () -> !reported("HISTORY_DELETED").isEmpty()))
                 .isTrue();
         assertThat(reported("HISTORY_DELETED")).extracting(Skipped::name).containsExactly("a");
+        assertThat(Poll.until(
+                        Duration.ofSeconds(10),
+                        () -> site.topic.ask(view -> view.configSyncs("m").values().stream()
+                                .anyMatch(memory -> !memory.drift().removals().isEmpty()))))
+                .as("the default is remembered, and the operator then chooses an even shorter retention")
+                .isTrue();
 
         site.configs.set("a", "retention.bytes", "1000");
         site.configs.set("a", "retention.ms", "1000");
