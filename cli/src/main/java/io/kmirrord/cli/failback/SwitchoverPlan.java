@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -62,10 +63,13 @@ public record SwitchoverPlan(
                             + ", and running clients cannot move to topics with other names");
         }
         source.requireSourceOf(forward, CliError.NO_SWITCHOVER);
-        Direction direction =
-                Direction.afterSwitchover(destination, source, selected(forward, patterns, destination, source));
-        direction.requireNoDrill(mirror, CliError.NO_SWITCHOVER);
-        requireComplete(mirror, direction, CliError.NO_SWITCHOVER);
+        List<String> selected = selected(forward, patterns, destination, source);
+        Direction direction = Direction.afterSwitchover(destination, source, selected);
+        CliError error = isUnfinished(forward, selected, direction, holds)
+                ? CliError.SWITCHOVER_INCOMPLETE
+                : CliError.NO_SWITCHOVER;
+        direction.requireNoDrill(mirror, error);
+        requireComplete(mirror, direction, error);
         SortedMap<String, UUID> open = new TreeMap<>();
         SortedMap<String, UUID> committed = new TreeMap<>();
         for (MirrorTopic topic : direction.pending()) {
@@ -93,12 +97,19 @@ public record SwitchoverPlan(
         List<String> mirrored = Direction.names(
                 direction.pending().stream().filter(MirrorTopic::isFollowing).toList());
         return new SwitchoverPlan(
-                mirror,
-                direction,
-                ReverseMirror.of(direction, profile, CliError.NO_SWITCHOVER),
-                open,
-                committed,
-                mirrored);
+                mirror, direction, ReverseMirror.of(direction, profile, error), open, committed, mirrored);
+    }
+
+    /** After an earlier run's commit, an error must not say that nothing was changed: the source is read-only. */
+    private static boolean isUnfinished(
+            MirrorSnapshot forward, List<String> selected, Direction direction, SourceHolds holds) {
+        Set<String> reversed = Set.copyOf(Direction.names(direction.following()));
+        return selected.stream()
+                .filter(topic -> !reversed.contains(topic))
+                .flatMap(topic -> Stream.ofNullable(
+                        Objects.requireNonNull(forward.topics().get(topic)).topicId()))
+                .flatMap(topicId -> holds.committedTo(topicId).stream())
+                .anyMatch(direction.active().clusterId()::equals);
     }
 
     private static void requireComplete(String mirror, Direction direction, CliError error) {

@@ -3,6 +3,7 @@ package io.kmirrord.cli.verb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
@@ -23,6 +24,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** East mirrors the topic orders from west, which has no state topic yet. */
 final class FirstSwitchoverTest {
@@ -158,5 +161,23 @@ final class FirstSwitchoverTest {
         assertThat(run(ExitCode.REFUSED, "switchover west --yes --timeout 10ms"))
                 .contains("KM2031", "`mirrorctl --cluster east promote west`");
         assertThat(east.state.written()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COMMITTED, SWITCHOVER_INCOMPLETE", "RELEASED, NO_SWITCHOVER"})
+    void onlyARejectionBeforeTheCommitSaysThatNothingWasChanged(Hold.Step step, CliError error) {
+        west.restoreStateTopic();
+        Surveys.coordinate(west);
+        west.brokers = Set.of(1);
+        west.topics.put("orders", Samples.facts("orders", 1, 1));
+        Map<String, String> holds = Map.of(
+                new Hold(1, step, 0, "west", "east-id").toText(),
+                Samples.id("orders").toString());
+        west.state.react(record -> record.key() instanceof RecordKey.Request key && record.value() != null
+                ? List.of(new StateRecord(
+                        new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
+                        new RecordValue.Outcome(true, "ok", 1, FakeCluster.NOW_MS, holds)))
+                : List.of());
+        assertThat(run(error.exitCode(), "switchover west --yes")).contains(error.number(), "has 2 partitions");
     }
 }
