@@ -198,4 +198,16 @@ final class MoveFindingsTest {
                 .contains("RECORDS_REMOVED", "REPORTED")
                 .doesNotContain("delete the topic", "follow the advice");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "users, DESTINATION_UNAUTHORIZED, 0",
+        "users, DESTINATION_UNREADABLE, 0",
+        "new, DESTINATION_UNAUTHORIZED, 7"
+    })
+    void aTopicThatTheCoordinatorCannotDescribeIsMissingOnlyIfItNeverStarted(
+            String topic, String reason, int exitCode) {
+        cluster.state.seed(report(Coordinated.DISCOVERY, new Skipped("topic", topic, reason, "cannot be described")));
+        assertThat(run(exitCode, "failover west")).contains("TOPIC_MISSING (" + topic + ")");
+    }
 }

@@ -61,6 +61,15 @@ public final class MoveTable {
                     "USERS_MISSING",
                     "USERS_UNREADABLE"));
 
+    /** The reasons of TOPIC_MISSING that do not end the replication of a topic. */
+    private static final Map<String, MoveRule> REPLICATED = Map.of(
+            MORE_PARTITIONS,
+            MoveRule.WIDER,
+            "DESTINATION_UNAUTHORIZED",
+            MoveRule.NOT_COMPARED,
+            "DESTINATION_UNREADABLE",
+            MoveRule.NOT_COMPARED);
+
     /** A finding and its rule. The reason of PARTITION_FAILED is the failure code. Immutable. */
     public record Entry(Finding finding, MoveRule rule) {
         /** Returns the name that {@code --accept} takes. */
@@ -168,14 +177,15 @@ public final class MoveTable {
     }
 
     private static MoveRule rule(Finding finding, Evidence evidence) {
-        if (finding.reason().equals(MORE_PARTITIONS)) {
-            // A topic that was already wider when it was to start is not replicated at all.
+        MoveRule ifReplicated = REPLICATED.get(finding.reason());
+        if (finding.code() == FindingCode.TOPIC_MISSING && ifReplicated != null) {
+            // A topic that had the same problem when it was to start is not replicated at all.
             boolean repeated = evidence.partitions().stream().noneMatch(PartitionEvidence::isActive);
             Set<String> replicated = evidence.partitions().stream()
                     .filter(one -> repeated || one.isActive())
                     .map(PartitionEvidence::topic)
                     .collect(Collectors.toSet());
-            return replicated.containsAll(finding.scope()) ? MoveRule.WIDER : MoveRule.MISSING;
+            return replicated.containsAll(finding.scope()) ? ifReplicated : MoveRule.MISSING;
         }
         return NOT_SYNCED.entrySet().stream()
                 .filter(rule -> finding.code() == FindingCode.NOT_SYNCED
