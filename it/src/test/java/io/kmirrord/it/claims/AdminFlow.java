@@ -24,6 +24,7 @@ final class AdminFlow {
     private final Set<String> changedWhileMirrored = new HashSet<>();
     private final Set<String> repaired = new HashSet<>();
     private final Set<String> unseen = new HashSet<>();
+    private final Set<String> createdOnAStandby = new HashSet<>();
     private final Map<String, Set<String>> changedByCluster = new HashMap<>();
     private Administrator active;
     private Administrator standby;
@@ -117,6 +118,8 @@ final class AdminFlow {
         noteChange(target, topic);
         if (target.equals(active)) {
             unseen.add(topic);
+        } else {
+            createdOnAStandby.add(topic);
         }
     }
 
@@ -172,6 +175,11 @@ final class AdminFlow {
     /** The topic was replicated from scratch, so earlier changes no longer excuse damage to this standby. */
     void repaired(String topic) {
         repaired.add(topic);
+    }
+
+    /** Takes the name on either cluster. */
+    boolean wasCreatedOnAStandby(String name) {
+        return createdOnAStandby.stream().anyMatch(name::endsWith);
     }
 
     boolean wasChangedWhileMirrored(String topic) {

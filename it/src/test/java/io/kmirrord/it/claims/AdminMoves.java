@@ -31,6 +31,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private static final int ATTEMPTS = 2 * AdminStep.TOPICS + 1;
 
     private static final Pattern OVERRIDE = Pattern.compile("--accept '?([A-Z_]+(?:,[A-Z_]+)*)");
+    private static final Pattern OWN_TOPICS = Pattern.compile("already had as the standby: ([^;]+);");
     private static final List<String> SWITCHOVER_PROGRESS =
             List.of("keeps up", ": closing", "committing", Moves.COMMITTED);
 
@@ -63,8 +64,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         String progress = SWITCHOVER_PROGRESS.get(step.choice() / 3 % SWITCHOVER_PROGRESS.size());
         Optional<Console> complete = open("switchover", progress, paired(flow.active(), flow.standby()))
                 .filter(result -> result.exitCode() == 0);
-        complete.ifPresent(result ->
-                reversed("switchover", Operator.json(result).path("details").path("reverse mirror")));
+        complete.ifPresent(result -> reversed("switchover", Operator.json(result), "/details/reverse mirror"));
         return complete.isPresent();
     }
 
@@ -83,12 +83,27 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         if (!hasMoved("failback", result)) {
             return false;
         }
-        reversed("failback", Operator.json(result).path("mirror"));
+        reversed("failback", Operator.json(result), "/mirror");
         return true;
     }
 
-    private void reversed(String command, JsonNode mirror) {
-        flow.reversed(mirror.asText());
+    /** The applications use every matching topic, so the operator includes those that the administrator created on the standby. */
+    private void includeOwnTopics(String command, JsonNode report) {
+        OWN_TOPICS
+                .matcher(report.path("notes").toString())
+                .results()
+                .flatMap(match -> Stream.of(match.group(1).split(", ")))
+                .forEach(topic -> {
+                    if (!flow.wasCreatedOnAStandby(topic)) {
+                        flow.history().violation(command + " excludes " + topic + ", which no standby had of its own");
+                    }
+                    flow.operator().run("config", "--remove-exclude", topic);
+                });
+    }
+
+    private void reversed(String command, JsonNode report, String mirrorPointer) {
+        flow.reversed(report.at(mirrorPointer).asText());
+        includeOwnTopics(command, report);
         Audit audit = new Audit(flow);
         audit.onlyActiveIsWritable(command);
         audit.settle();
