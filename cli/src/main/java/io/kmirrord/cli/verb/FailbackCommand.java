@@ -84,7 +84,8 @@ final class FailbackCommand extends MirrorVerb {
             List<String> warnings,
             List<MoveFinding> findings) {
         Reversal reversal = new Reversal(this, VERB, change, returned, plan.reverse());
-        if (plan.reverse().create().isPresent() && !reversal.check()) {
+        if (plan.reverse().create().isPresent()
+                && !reversal.check(plan.direction().topics())) {
             return ExitCode.REFUSED;
         }
         if (change.waits() && !confirmConsumers && !plan.consumersInTheWay().isEmpty()) {

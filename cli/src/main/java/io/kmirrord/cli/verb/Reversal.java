@@ -12,6 +12,7 @@ import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -23,11 +24,19 @@ import java.util.function.UnaryOperator;
  * @param cluster the former source
  */
 record Reversal(MirrorVerb verb, String name, ChangeOptions change, Destination cluster, ReverseMirror reverse) {
-    /** Returns false, after printing the problems, if a daemon cannot use the other cluster as a source. */
-    boolean check() {
-        CheckPlan plan = reverse.create()
+    /**
+     * Returns false, after printing the problems, if a daemon cannot use the other cluster as a source.
+     *
+     * @param topics to be reversed, by their names on the former source
+     */
+    boolean check(List<String> topics) {
+        CheckPlan defined = reverse.create()
                 .map(CreatePlan::check)
                 .orElseGet(() -> cluster.read(view -> CheckPlan.of(view, reverse.name())));
+        // The check fails for a name or pattern without a topic, which a mirror keeps after the topic was deleted.
+        List<String> includes = new ArrayList<>(reverse.includes().texts());
+        includes.removeAll(reverse.includes().unmatchedBy(topics));
+        CheckPlan plan = new CheckPlan(defined.mirror(), defined.config(), includes, defined.excludes());
         CheckReport check = new SourceCheckRequest(verb, change.timeout())
                 .run(cluster, plan, verb.context().stamp().operationId());
         if (!check.isOk()) {

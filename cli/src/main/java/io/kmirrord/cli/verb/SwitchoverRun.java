@@ -232,7 +232,9 @@ final class SwitchoverRun {
         // Only a new hold needs every daemon. After the commit, a dead one must not keep the destination closed.
         requests.read(Quorum.ALL, change.timeout());
         checks.requireCoordinator();
-        if (!pair.peer().change(source -> new Reversal(verb, VERB, change, source, plan.reverse()).check())) {
+        if (!pair.peer()
+                .change(source -> new Reversal(verb, VERB, change, source, plan.reverse())
+                        .check(plan.direction().topics()))) {
             return Optional.empty();
         }
         requireKeptUp();

@@ -180,4 +180,20 @@ final class FirstSwitchoverTest {
                 : List.of());
         assertThat(run(error.exitCode(), "switchover west --yes")).contains(error.number(), "has 2 partitions");
     }
+
+    @Test
+    void aPatternWithoutATopicIsLeftOutOfTheSourceCheck() {
+        List<String> patterns = List.of("ord.*", "deleted-.*");
+        east.state.seed(new StateRecord(
+                new RecordKey.Mirror("west", 2, "op-0"),
+                new RecordValue.Mirror(
+                        Map.of("source.profile", "west"), patterns, List.of(), patterns, "west-id", 1, false, 1, 0)));
+        Surveys.coordinate(west);
+        west.brokers = Set.of(1);
+        respond(west, true, "ok");
+        assertThat(run(ExitCode.OK, "plan switchover west --prepare")).contains("replicate deleted-.*, ord.*");
+        assertThat(VerbFixture.values(west, DaemonRequest.CheckRequest.class))
+                .flatExtracting(DaemonRequest.CheckRequest::includes)
+                .containsExactly("ord.*");
+    }
 }
