@@ -21,6 +21,7 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -282,6 +283,7 @@ public record ReverseMirror(
                         mirrored(direction.returned())
                                 .filter(topic -> back.source(topic).isPresent() && !absent.contains(topic)))
                 .filter(topic -> !own.contains(topic) && includes.matches(topic) && !excluded.matches(topic));
+        List<String> others = withoutOwnMissing(foreign.toList(), direction, existing, notes);
         Set<String> known = mirrored(direction.returned()).collect(Collectors.toSet());
         // A mirror keeps what its patterns covered (I16): the topic may be an application's from just before a
         // disaster.
@@ -310,8 +312,33 @@ public record ReverseMirror(
         }
         return Stream.concat(
                         inherited.stream(),
-                        Stream.concat(foreign, local.stream()).sorted())
+                        Stream.concat(others.stream(), local.stream()).sorted())
                 .distinct()
+                .toList();
+    }
+
+    /**
+     * A topic that missed the last reversal belongs to the existing mirror alone. If only the active cluster has it, it is replicated.
+     * Otherwise either cluster can have the applications' records, so it is excluded and named.
+     *
+     * @param foreign each topic once for each mirror that has it
+     */
+    private static List<String> withoutOwnMissing(
+            List<String> foreign, Direction direction, Optional<MirrorSnapshot> existing, List<String> notes) {
+        Set<String> own = existing.map(mirror -> mirror.topics().keySet()).orElse(Set.of());
+        Map<Boolean, Set<String>> onBoth = foreign.stream()
+                .filter(topic -> own.contains(topic) && Collections.frequency(foreign, topic) == 1)
+                .collect(Collectors.partitioningBy(direction.returned().existing()::containsKey, Collectors.toSet()));
+        Set<String> excluded = onBoth.getOrDefault(true, Set.of());
+        if (!excluded.isEmpty()) {
+            notes.add(
+                    "warning: the reverse mirror excludes these topics, which missed the last reversal and are writable on both clusters: "
+                            + Texts.some(excluded) + "; only if the records on "
+                            + direction.returned().name()
+                            + " are not needed, delete the topic on that cluster, run `mirrorctl config --remove-exclude`, and start it");
+        }
+        return foreign.stream()
+                .filter(topic -> !onBoth.getOrDefault(false, Set.of()).contains(topic))
                 .toList();
     }
 

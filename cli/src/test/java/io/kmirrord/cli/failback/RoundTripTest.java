@@ -295,4 +295,22 @@ final class RoundTripTest {
         assertThat(west.definition("east").started()).containsExactly("a-.*");
         assertThat(west.view.topics("east")).containsOnlyKeys("a-1");
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTopicThatMissedTheLastReversalIsNeverExcludedSilently(boolean onBothClusters) {
+        topics.addAll(List.of("a-1", "a-2"));
+        east.create("west", west, Map.of(), "a-.*");
+        retire(east, "west", "a-2");
+        reverse(east, "west", west, "a-1");
+        west.deleted.clear();
+        if (onBothClusters) {
+            east.deleted.clear();
+        }
+        ReverseMirror back = plan(west, east, "a-1");
+        assertThat(back.includes().matches("a-2")).isTrue();
+        assertThat(back.excludes().matches("a-2")).isEqualTo(onBothClusters);
+        assertThat(back.notes().toString().contains("writable on both clusters: a-2;"))
+                .isEqualTo(onBothClusters);
+    }
 }

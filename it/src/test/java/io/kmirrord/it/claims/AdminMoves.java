@@ -31,6 +31,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private static final int ATTEMPTS = 2 * AdminStep.TOPICS + 1;
 
     private static final Pattern OVERRIDE = Pattern.compile("--accept '?([A-Z_]+(?:,[A-Z_]+)*)");
+    private static final Pattern ON_BOTH = Pattern.compile("are writable on both clusters: ([^;]+);");
     private static final Pattern OWN_TOPICS = Pattern.compile("already had as the standby: ([^;]+);");
     private static final List<String> SWITCHOVER_PROGRESS =
             List.of("keeps up", ": closing", "committing", Moves.COMMITTED);
@@ -101,9 +102,25 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
                 });
     }
 
+    /** Follows the advice for the topics that a change kept out of the last reversal. Any other exclusion remains a violation. */
+    private void includeTopicsLeftBehind(JsonNode report) {
+        ON_BOTH.matcher(report.path("notes").toString())
+                .results()
+                .flatMap(match -> flow.changedAmong(match.group(1)).stream())
+                .forEach(topic -> {
+                    flow.operator()
+                            .run(
+                                    "config",
+                                    "--remove-exclude",
+                                    flow.standby().cluster().local(topic));
+                    replicateFromScratch(topic);
+                });
+    }
+
     private void reversed(String command, JsonNode report, String mirrorPointer) {
         flow.reversed(report.at(mirrorPointer).asText());
         includeOwnTopics(command, report);
+        includeTopicsLeftBehind(report);
         Audit audit = new Audit(flow);
         audit.onlyActiveIsWritable(command);
         audit.settle();
