@@ -255,6 +255,8 @@ class ByHandIT {
 
     @Test
     void aStoppedTopicIsItsClients() throws Exception {
+        // Discovery runs only while the mirror has a topic that is not stopped.
+        mirrored("running");
         TopicPartition partition = mirrored("ended");
         fixture.mirrors().request(fixture.mirror(), List.of("ended"), Desired.STOPPED);
         fixture.mirrors().awaitState(fixture.mirror(), "ended", 1, StateName.STOPPED, SOON);
