@@ -74,6 +74,7 @@
     <debezium.version>3.7.1.Final</debezium.version>
     <flink.version>2.2.1</flink.version>
     <flink-kafka.version>5.0.0-2.2</flink-kafka.version>
+    <spark.version>4.3.0</spark.version>
     <!-- The KDC of tests of Kerberos. -->
     <kerby.version>2.1.2</kerby.version>
 

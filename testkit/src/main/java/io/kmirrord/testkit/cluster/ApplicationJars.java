@@ -30,6 +30,15 @@ public final class ApplicationJars {
                         "org.apache.flink:flink-connector-kafka:" + Versions.property("flink-kafka")));
     }
 
+    /** Returns Spark SQL with its Kafka connector, logging to standard error. */
+    public static List<Path> spark() {
+        return KafkaClassPath.cached(
+                "spark",
+                List.of(
+                        "org.apache.spark:spark-sql_2.13:" + Versions.property("spark"),
+                        "org.apache.spark:spark-sql-kafka-0-10_2.13:" + Versions.property("spark")));
+    }
+
     /** Returns a Connect worker with Debezium's MariaDB connector, logging to standard error. */
     public static List<Path> debezium(KafkaVersion connect) {
         return KafkaClassPath.cached(
