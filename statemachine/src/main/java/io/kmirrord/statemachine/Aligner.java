@@ -36,7 +36,9 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
             Core core = state.core().withMemory(state.core().memory().withContactMs(0));
             return new Aligner(owner, state.with(core), at, now).logDescribed(event);
         }
-        long start = Math.max(log.logStart(), at.base().sourceLogStart());
+        // Records that this log has lost since the source stopped mirroring it must remain a finding.
+        long unfollowed = at.base().position() instanceof SourcePosition.Known known ? known.unfollowedBelow() : 0;
+        long start = Math.max(Math.min(log.logStart(), unfollowed), at.base().sourceLogStart());
         Memory memory = state.core().memory();
         if (isReverse() && memory.touch() == Touch.UNTOUCHED && !log.isEmpty() && start > memory.reversedStart()) {
             Core core = state.core().withMemory(memory.withReversedStart(start));

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param firstOffset where this copy was to begin when it last began anew; 0 if it never did. Its first batch may begin earlier
  * @param anchor of the last restart of the log, in this generation or an earlier one
  * @param reversedStart the higher log start offset of both clusters when this cluster became the mirror of its former mirror; 0 if
- *     it never did. A difference of the log start offsets below it is no deletion that the mirror has to follow, and no loss
+ *     it never did. Its own counts only up to {@link SourcePosition.Known#unfollowedBelow}.
+ *     A difference of the log start offsets below it is no deletion that the mirror has to follow, and no loss
  * @param highestSourceEpoch the highest SLE under which this generation could replicate, -1 if not known. A restore can lower the
  *     SLE, and batches up to this epoch are still no foreign writes (hazards.md#restored-source)
  */

@@ -17,12 +17,13 @@ public sealed interface SourcePosition {
      * @param contactMs when it last held all that we had, or began to read from us; 0 if not known
      * @param chosenStart where an operator let its copy begin, 0 if it is whole: we may hold records from before that
      * @param mirroredBelowEpoch see {@link Recorded#mirroredBelowEpoch}
+     * @param unfollowedBelow below this offset it may have kept records that we had deleted before its stop
      */
-    record Known(int lme, long lmo, long contactMs, long chosenStart, int mirroredBelowEpoch)
+    record Known(int lme, long lmo, long contactMs, long chosenStart, int mirroredBelowEpoch, long unfollowedBelow)
             implements SourcePosition {
         /** Creates the position of a copy that is whole. */
         public Known(int lme, long lmo, long contactMs) {
-            this(lme, lmo, contactMs, 0, -1);
+            this(lme, lmo, contactMs, 0, -1, 0);
         }
     }
 

@@ -4,10 +4,14 @@ package io.kmirrord.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.statemachine.decision.EpochStart;
+import io.kmirrord.statemachine.decision.LocalLog;
+import io.kmirrord.statemachine.decision.ReplicaLog;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A former source with offsets 0 to 9 becomes the mirror of a cluster that starts later. */
@@ -54,5 +58,18 @@ final class FormerSourceTest {
                 .isEqualTo(Settings.History.OWN_RETENTION);
         assertThat(settings("on.source.shrink", "apply").withOwnRetention().history())
                 .isEqualTo(Settings.History.FOLLOWED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "3, 3", "10, 6"})
+    void itsOwnLaterStartIsIntendedOnlyWhereItsMirrorHadNotFollowedDeletions(long unfollowedBelow, long intended) {
+        SourcePosition stop = new SourcePosition.Known(2, 10, 0, 0, -1, unfollowedBelow);
+        Walk walk = new Walk()
+                .lead(3, Walk.desired(1, 0, Desired.MIRRORING), DELAYED, null, null)
+                .result(id -> new Event.PositionRead(id, stop, "source-cluster", EPOCH, 1, 900))
+                .fenced()
+                .described(new LocalLog(
+                        6, 10, 10, List.of(new EpochStart(2, 6)), false, true, List.of(new ReplicaLog(1, -1))));
+        assertThat(walk.led().core().memory().reversedStart()).isEqualTo(intended);
     }
 }

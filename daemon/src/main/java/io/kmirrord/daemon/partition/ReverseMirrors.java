@@ -7,6 +7,8 @@ import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.StreamsTopics;
+import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
@@ -22,11 +24,24 @@ import org.jspecify.annotations.Nullable;
 final class ReverseMirrors {
     private ReverseMirrors() {}
 
-    private record Stop(StateView.DesiredTopic desired, Position position, int mirroredBelowEpoch) {
-        SourcePosition.Known known(int partition) {
+    private record Stop(StateView.DesiredTopic desired, Position position, Recorded recorded) {
+        SourcePosition.Known known(StateView view, int partition) {
             long chosen = desired.desired().chosenStarts().getOrDefault(partition, 0L);
             return new SourcePosition.Known(
-                    position.lme(), position.lmo(), position.contactMs(), chosen, mirroredBelowEpoch);
+                    position.lme(),
+                    position.lmo(),
+                    position.contactMs(),
+                    chosen,
+                    recorded.mirroredBelowEpoch(),
+                    hadFollowedDeletions(view) ? recorded.memory().reversedStart() : position.lmo());
+        }
+
+        /** Kafka Streams purges continuously, so a mirror of such a topic has rarely followed the last deletion. */
+        private boolean hadFollowedDeletions(StateView view) {
+            RecordKey key = new RecordKey.ConfigSync(desired.mirror(), desired.topic(), desired.generation());
+            boolean ownRetention = view.get(key).orElse(null) instanceof RecordValue.ConfigSync sync
+                    && sync.origins().hasOwnRetention();
+            return !ownRetention && recorded.memory().heldSinceMs() == 0 && !StreamsTopics.isPurged(desired.topic());
         }
     }
 
@@ -61,8 +76,7 @@ final class ReverseMirrors {
             }
             recorded.map(Recorded::position)
                     .filter(position -> isOf(position, ownClusterId))
-                    .ifPresent(position -> stopped.add(
-                            new Stop(desired, position, recorded.orElseThrow().mirroredBelowEpoch())));
+                    .ifPresent(position -> stopped.add(new Stop(desired, position, recorded.orElseThrow())));
         }
         if (loop.isEmpty()) {
             Upstream.chains(view, topic, partition.topicId()).stream()
@@ -76,7 +90,7 @@ final class ReverseMirrors {
         }
         return stopped.stream()
                 .max(Comparator.comparingLong(stop -> stop.desired().generation()))
-                .<SourcePosition>map(stop -> stop.known(partition.partition()))
+                .<SourcePosition>map(stop -> stop.known(view, partition.partition()))
                 .orElseGet(SourcePosition.Absent::new);
     }
 
