@@ -36,6 +36,9 @@ final class AwaitOp {
                 replica.partition().tryCompleteDelayedRequests();
             }
             if (check.answer() != null) {
+                if (request.minHighWatermark() >= 0) {
+                    LogFlush.ifOnlyCopy(replica);
+                }
                 return check.answer();
             }
             pause(deadline, check.missing());

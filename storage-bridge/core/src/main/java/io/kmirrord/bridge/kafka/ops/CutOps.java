@@ -58,6 +58,7 @@ final class CutOps {
             }
         }
         replica.partition().tryCompleteDelayedRequests();
+        LogFlush.truncated(replica.log());
         return cut;
     }
 

@@ -43,6 +43,7 @@ public final class KafkaOperations implements BridgeOperations {
         node.addImageListener((delta, next) -> image = next);
         node.addImageListener(new ReplicaKeeper(node, new Pacer(settings.metadataRecordsPerSecond())));
         node.addImageListener(new SnapshotKeeper(node));
+        node.addImageListener(new OpenedLogs(node));
         this.controllers = new ControllerLinks(node);
     }
 

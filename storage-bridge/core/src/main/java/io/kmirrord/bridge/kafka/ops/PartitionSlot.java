@@ -16,6 +16,7 @@ final class PartitionSlot {
     private int epochAboveUploads = -1;
     private @Nullable CutBarrier barrier;
     private @Nullable Restart restart;
+    private LogFlush.@Nullable Flushed flushed;
 
     /** Opens a leadership: the token of the one before is dead. */
     void open(Object of, int epoch, long newToken) {
@@ -63,5 +64,14 @@ final class PartitionSlot {
 
     void restart(@Nullable Restart last) {
         restart = last;
+    }
+
+    /** Returns what a stop has flushed last, so that its steps without a write do not flush again. */
+    synchronized LogFlush.@Nullable Flushed flushed() {
+        return flushed;
+    }
+
+    synchronized void flushed(LogFlush.Flushed content) {
+        flushed = content;
     }
 }

@@ -50,6 +50,7 @@ final class RestartOp {
             restart = locked(replica, request, log -> start(replica, request, log));
             await.barrier(replica, request.leaderEpoch(), deadline);
         }
+        LogFlush.truncated(replica.log());
         return new Response.Cut(request.offset(), restart.highestEpochCut());
     }
 
