@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.writer;
 
+import java.util.Optional;
+
 /**
  * The coordinator's answers about the transactional id of this writer.
  *
@@ -17,8 +19,9 @@ interface Ownership {
      */
     boolean takenOver();
 
-    /**
-     * Returns the producer id of this writer, by which partitions know its transactions; -1 if it is not known. Blocks.
-     */
-    long producerId();
+    /** Returns the producer of this writer; empty if it is not known. Blocks. */
+    Optional<Identity> identity();
+
+    /** The producer id, by which partitions know a writer's transactions, and its current epoch. */
+    record Identity(long producerId, int epoch) {}
 }

@@ -8,6 +8,7 @@ import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
@@ -35,12 +36,13 @@ record TimeoutOwnership(StateTopicConfig config, int nodeId, int timeoutMs) impl
     }
 
     @Override
-    public long producerId() {
+    public Optional<Identity> identity() {
         try {
-            return ask().producerId();
+            TransactionDescription producer = ask();
+            return Optional.of(new Identity(producer.producerId(), producer.producerEpoch()));
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("The transaction coordinator does not report the producer id", e);
-            return -1;
+            return Optional.empty();
         }
     }
 

@@ -50,6 +50,12 @@ final class TransactionalDelivery implements Delivery {
     private boolean ready;
     private boolean everReady;
     private long producerId = -1;
+
+    /** The number of transactions for which {@link #producerId} is certain to stay valid. */
+    private int transactionsLeft;
+
+    /** The producer id of the last transaction that was committed. */
+    private long committedBy = -1;
     /** Records of the last transaction that was committed: its markers are written after its commit was acknowledged. */
     private List<ProducerRecord<byte[], byte[]>> committed = List.of();
     /** Those of a transaction after it of which it is not known whether it was committed. */
@@ -93,7 +99,11 @@ final class TransactionalDelivery implements Delivery {
                 current.initTransactions();
                 ready = true;
                 everReady = true;
-                producerId = ownership.producerId();
+                producerId = -1;
+                transactionsLeft = 0;
+            }
+            if (transactionsLeft <= 0) {
+                identify();
             }
         } catch (InterruptException e) {
             throw e;
@@ -101,6 +111,17 @@ final class TransactionalDelivery implements Delivery {
             return failedToStart(e);
         }
         return writes.isEmpty() ? new Attempt.Done() : transaction(current, PendingWrite.records(writes));
+    }
+
+    /**
+     * Looks up the producer id, which is needed once the coordinator is unreachable. With transaction version 2, each transaction
+     * raises the epoch, and Kafka replaces the id when the epochs run out. A failed transaction can take two epochs.
+     */
+    private void identify() {
+        ownership.identity().ifPresent(identity -> {
+            producerId = identity.producerId();
+            transactionsLeft = (Short.MAX_VALUE - identity.epoch()) / 2;
+        });
     }
 
     /** Returns whether this writer ever fenced its predecessor. */
@@ -118,6 +139,7 @@ final class TransactionalDelivery implements Delivery {
 
     private Attempt transaction(Producer<byte[], byte[]> current, List<ProducerRecord<byte[], byte[]>> records) {
         doubtful = records;
+        transactionsLeft--;
         long beganNs = nanos.getAsLong();
         try {
             current.beginTransaction();
@@ -130,6 +152,7 @@ final class TransactionalDelivery implements Delivery {
                 return new Attempt.Again(new TimeoutException("no response to a transaction commit"));
             }
             committed = records;
+            committedBy = producerId;
             doubtful = List.of();
             return new Attempt.Done();
         } catch (InterruptException e) {
@@ -182,7 +205,10 @@ final class TransactionalDelivery implements Delivery {
             LOG.info("The transaction cannot be aborted by its producer: {}", e.toString());
             long nowNs = nanos.getAsLong();
             // A takeover causes several kinds of errors. The coordinator itself aborts only after the timeout.
+            // An expired id has no transaction to abort, so a newer writer gets it in one step.
             if (!WriteError.isSilence(e)
+                    && !WriteError.isExpiry(cause)
+                    && !WriteError.isExpiry(e)
                     && WriteError.of(cause, config) instanceof Attempt.Again
                     && Duration.ofNanos(nowNs - beganNs).toMillis() < ClientSettings.MIN_TRANSACTION_TIMEOUT_MS) {
                 yieldUntilNs = nowNs + TAKEOVER_NS;
@@ -200,13 +226,13 @@ final class TransactionalDelivery implements Delivery {
      */
     List<ProducerRecord<byte[], byte[]>> giveUp() {
         discard();
-        Map<TopicPartition, Boolean> hidden = new HashMap<>(open.find(partitions(committed), producerId));
+        Map<TopicPartition, Boolean> hidden = new HashMap<>(open.find(partitions(committed), committedBy));
         // Where both transactions wrote, an abort could hit the acknowledged one. Such a partition gets a second
         // request, as its leader may just have changed. Without an answer nothing is aborted there.
         Set<TopicPartition> unknown = partitions(committed);
         unknown.retainAll(partitions(doubtful));
         unknown.removeAll(hidden.keySet());
-        hidden.putAll(open.find(unknown, producerId));
+        hidden.putAll(open.find(unknown, committedBy));
         unknown.removeAll(hidden.keySet());
         doubtful = doubtful.stream()
                 .filter(record -> !unknown.contains(partition(record)))
@@ -219,8 +245,12 @@ final class TransactionalDelivery implements Delivery {
 
     /** Aborts what the producer that was given up has left open; nothing if there is none. Blocks. */
     void abortOpen() {
-        Set<TopicPartition> left = partitions(committed);
-        left.addAll(partitions(doubtful));
+        Set<TopicPartition> left = partitions(doubtful);
+        if (committedBy == producerId) {
+            left.addAll(partitions(committed));
+        } else {
+            open.abort(partitions(committed), committedBy);
+        }
         open.abort(left, producerId);
         committed = List.of();
         doubtful = List.of();

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +21,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.InvalidPidMappingException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -30,11 +32,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Writes of a daemon while the coordinator of its transactions is away. */
 final class DaemonDeliveryTest {
     private static final String TOPIC = "__mirror_state";
-    private static final long PRODUCER_ID = 17;
 
     private final Deque<MockProducer<byte[], byte[]>> transactional = new ArrayDeque<>();
     private final MockProducer<byte[], byte[]> plain = producer(false);
     private boolean takenOver;
+    private Ownership.Identity identity = new Ownership.Identity(17, 0);
+    private int lookups;
     private Set<TopicPartition> hidden = Set.of();
     private final Set<TopicPartition> aborted = ConcurrentHashMap.newKeySet();
     private int unansweredFinds;
@@ -52,8 +55,9 @@ final class DaemonDeliveryTest {
             }
 
             @Override
-            public long producerId() {
-                return PRODUCER_ID;
+            public Optional<Identity> identity() {
+                lookups++;
+                return Optional.of(identity);
             }
         };
         OpenTransactions open = new OpenTransactions() {
@@ -64,14 +68,14 @@ final class DaemonDeliveryTest {
                             "Failed to create new KafkaAdminClient",
                             new ConfigException("No resolvable bootstrap urls"));
                 }
-                return unansweredFinds-- > 0 || producerId != PRODUCER_ID
+                return unansweredFinds-- > 0 || producerId != identity.producerId()
                         ? Map.of()
                         : partitions.stream().collect(Collectors.toMap(partition -> partition, hidden::contains));
             }
 
             @Override
             public void abort(Set<TopicPartition> partitions, long producerId) {
-                aborted.addAll(producerId == PRODUCER_ID ? partitions : Set.of());
+                aborted.addAll(producerId == identity.producerId() ? partitions : Set.of());
             }
         };
         TransactionalDelivery transactions = new TransactionalDelivery(
@@ -276,5 +280,34 @@ final class DaemonDeliveryTest {
         assertThat(delivery.attempt(List.of(write(1, "a"))))
                 .as("what the coordinator knows is the predecessor's")
                 .isInstanceOf(Attempt.HandedOver.class);
+    }
+
+    @Test
+    void anExpiredTransactionalIdIsRenewedWithoutWaitingForASuccessor() {
+        fenceWith(new KafkaException("in an error state", new InvalidPidMappingException("expired")));
+        assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Done.class);
+    }
+
+    @Test
+    void anExpiredTransactionalIdIsLeftToTheSuccessorThatHasIt() {
+        fenceWith(new InvalidPidMappingException("expired"));
+        takenOver = true;
+        assertThat(delivery.attempt(List.of(write(1, "a")))).isInstanceOf(Attempt.Fenced.class);
+    }
+
+    @Test
+    void aTransactionIsAbortedUnderTheProducerIdThatReplacedAnExhaustedOne() {
+        MockProducer<byte[], byte[]> producer = producer(true);
+        transactional.add(producer);
+        for (int epoch = 0; epoch < Short.MAX_VALUE; epoch++) {
+            identity = new Ownership.Identity(17, epoch);
+            assertThat(delivery.attempt(List.of(write(0, "a")))).isInstanceOf(Attempt.Done.class);
+        }
+        identity = new Ownership.Identity(18, 0);
+        producer.commitTransactionException = new TimeoutException("no coordinator");
+
+        assertThat(delivery.attempt(List.of(write(5, "b")))).isInstanceOf(Attempt.HandedOver.class);
+        assertThat(aborted).containsExactly(new TopicPartition(TOPIC, 5));
+        assertThat(lookups).isLessThan(20);
     }
 }
