@@ -140,6 +140,7 @@ final class Coordination implements AutoCloseable {
                         config.runtime().backoff(),
                         System::currentTimeMillis,
                         System::nanoTime),
+                config.cleanup(),
                 () -> new Clients(sourceClients, network, config.destination().state(), admin));
         mirrors.start();
         forgotten = new ForgottenFences(node, bridge, topic);

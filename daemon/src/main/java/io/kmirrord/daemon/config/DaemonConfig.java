@@ -16,7 +16,8 @@ public record DaemonConfig(
         SourcesConfig sources,
         FetchConfig fetch,
         AppendConfig append,
-        RuntimeConfig runtime) {
+        RuntimeConfig runtime,
+        CleanupConfig cleanup) {
 
     /**
      * Checks all values.
@@ -30,7 +31,8 @@ public record DaemonConfig(
                 SourcesConfig.from(settings),
                 FetchConfig.from(settings),
                 AppendConfig.from(settings),
-                RuntimeConfig.from(settings));
+                RuntimeConfig.from(settings),
+                CleanupConfig.from(settings));
         settings.throwProblems();
         return config;
     }

@@ -154,6 +154,19 @@ public final class DaemonSetting {
     static final Setting<Long> SUMMARY_INTERVAL =
             TABLE.number("summary.interval.ms", 10_000, 100, 3_600_000, "Interval between summary lines in the log");
 
+    static final Setting<Long> CLEANUP_DELAY = TABLE.number(
+            "cleanup.delay.ms",
+            86_400_000,
+            1_000,
+            31_536_000_000L,
+            "Time for which a record of the state topic must be obsolete before it is removed; see [cleanup.md](reference/cleanup.md)");
+    static final Setting<Integer> HISTORY_MAX = TABLE.integer(
+            "history.max.operations",
+            1_000,
+            10,
+            1_000_000,
+            "Number of each mirror's newest operations that are kept for `mirrorctl history`");
+
     private DaemonSetting() {}
 
     private static Path absolute(String text) {

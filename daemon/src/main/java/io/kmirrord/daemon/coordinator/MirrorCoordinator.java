@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
+import io.kmirrord.daemon.config.CleanupConfig;
 import io.kmirrord.daemon.consistent.Clients;
 import io.kmirrord.daemon.consistent.ConsistentMirror;
+import io.kmirrord.daemon.coordinator.cleanup.StateCleanup;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatProbes;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.requests.OldRequests;
 import io.kmirrord.daemon.coordinator.topics.StartCheck;
 import io.kmirrord.daemon.coordinator.watch.Watchdog;
+import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.sync.groups.GroupSync;
+import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -53,21 +57,24 @@ public final class MirrorCoordinator implements AutoCloseable {
     private final HeartbeatMonitor heartbeats;
     private final HeartbeatProbes probes;
     private final Watchdog watchdog;
+    private final StateCleanup cleanup;
+    private final TaskThread cleanupThread = new TaskThread("kmirrord-cleanup", "state topic");
     private final OldRequests oldRequests = new OldRequests();
     private final Map<String, MirrorLease> leases = new ConcurrentHashMap<>();
     private Set<String> mirrors = Set.of();
     private Set<String> consistent = Set.of();
-    private Set<Integer> led = Set.of();
-    private boolean healthy;
+    private volatile Set<Integer> led = Set.of();
+    private volatile boolean healthy;
     private volatile CoordinatorStatus status = CoordinatorStatus.NONE;
 
     /** @param clients called only for a mirror that uses consistent failover */
-    public MirrorCoordinator(CoordinatorParts parts, Supplier<Clients> clients) {
+    public MirrorCoordinator(CoordinatorParts parts, CleanupConfig cleanup, Supplier<Clients> clients) {
         this.parts = parts;
         this.clients = clients;
         this.heartbeats = new HeartbeatMonitor(parts.nodeId());
         this.probes = new HeartbeatProbes(parts.queue(), parts.probes());
         this.watchdog = new Watchdog(parts, heartbeats);
+        this.cleanup = new StateCleanup(parts, cleanup, this::coordinates);
     }
 
     /** Follows the state topic and begins to watch. To be called once, on any thread. */
@@ -88,6 +95,9 @@ public final class MirrorCoordinator implements AutoCloseable {
         });
         parts.queue().post(this::watch);
         parts.queue().repeat(this::clearAway, CLEAR_AWAY);
+        Duration interval = cleanup.interval();
+        cleanupThread.after(
+                interval, new TaskThread.Task("cleanup", false, new Backoff(interval, interval), cleanup::run));
     }
 
     /**
@@ -105,6 +115,7 @@ public final class MirrorCoordinator implements AutoCloseable {
         led = Set.of();
         leases.values().forEach(MirrorLease::close);
         leases.clear();
+        cleanupThread.close();
     }
 
     /** Returns what was found last. Thread-safe. */
@@ -125,11 +136,13 @@ public final class MirrorCoordinator implements AutoCloseable {
         return new StartCheck(parts, heartbeats, key, request, listing, admin).run();
     }
 
+    private boolean coordinates(String mirror) {
+        return healthy && led.contains(StatePartitions.of(mirror));
+    }
+
     private void clearAway() {
         List<StateRecord> tombstones = oldRequests.tombstones(
-                mirror -> healthy && led.contains(StatePartitions.of(mirror)),
-                parts.nanos().getAsLong(),
-                parts.nowMs().getAsLong());
+                this::coordinates, parts.nanos().getAsLong(), parts.nowMs().getAsLong());
         if (!tombstones.isEmpty()) {
             parts.queue().then(parts.writer().write(tombstones), (done, problem) -> {
                 if (problem != null) {

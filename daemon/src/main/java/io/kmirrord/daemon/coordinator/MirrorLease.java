@@ -221,7 +221,10 @@ final class MirrorLease implements Coordinator, AutoCloseable {
 
     private @Nullable Duration serve() {
         long now = calls.nowMs();
-        calls.state().readOwn(view -> view.openRequests(calls.mirror(), now)).forEach((key, request) -> {
+        Map<RecordKey.Request, DaemonRequest> open =
+                calls.state().readOwn(view -> view.openRequests(calls.mirror(), now));
+        served.retainAll(open.keySet());
+        open.forEach((key, request) -> {
             if (request instanceof DaemonRequest.CoordinatorRequest requested && served.add(key)) {
                 requested.serve(key, this);
             }

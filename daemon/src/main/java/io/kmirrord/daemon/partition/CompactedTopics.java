@@ -23,6 +23,10 @@ final class CompactedTopics {
         }
     }
 
+    void forget(Set<String> topics) {
+        topics.forEach(described::remove);
+    }
+
     /** Takes over the recorded configs of a mirror's topics. */
     void recorded(StateView view, String mirror) {
         Set<String> compacted = new HashSet<>();

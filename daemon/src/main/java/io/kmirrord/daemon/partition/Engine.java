@@ -149,6 +149,10 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     private void mirrors(Map<String, Optional<MirrorInfo>> news) {
         news.forEach((name, info) -> {
             MirrorInfo before = mirrors.get(name);
+            if (before != null) {
+                forgetTopics(
+                        before, info.map(MirrorInfo::topics).orElse(Map.of()).keySet());
+            }
             if (info.isEmpty()) {
                 mirrors.remove(name);
                 parts.pace().of(name).limit(0);
@@ -174,6 +178,21 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
             desired(now, before);
         });
         reconcile();
+    }
+
+    /** A topic that this broker leads can still have an actor. */
+    private void forgetTopics(MirrorInfo before, Set<String> remaining) {
+        if (remaining.containsAll(before.topics().keySet())) {
+            return;
+        }
+        Set<String> gone = new HashSet<>(before.topics().keySet());
+        gone.removeAll(remaining);
+        led.values().forEach(leadership -> gone.remove(leadership.topic()));
+        compacted.forget(gone);
+        MirrorRuntime runtime = sources.runtime(before.name());
+        if (runtime != null) {
+            runtime.forget(gone);
+        }
     }
 
     /** The first cluster that answered this daemon may be another than the one that answered where the mirror was started. */

@@ -87,6 +87,11 @@ final class MirrorRuntime implements AutoCloseable {
         return view;
     }
 
+    /** Stops requesting the metadata of topics. */
+    void forget(Set<String> gone) {
+        topics.removeAll(gone);
+    }
+
     /** Follows topics from now on. */
     void follow(List<String> more) {
         if (topics.addAll(more)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
+import io.kmirrord.daemon.config.CleanupConfig;
 import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
@@ -43,7 +44,7 @@ public final class CoordinatorFixture implements AutoCloseable {
     public final FakeAcls acls = new FakeAcls("destination");
     public final EventQueue queue = new EventQueue("kmirrord-coordinator");
     public final AtomicLong clock = new AtomicLong(1_000_000);
-    final AtomicLong nanos = new AtomicLong();
+    public final AtomicLong nanos = new AtomicLong();
     public final FakeBridge bridge = new FakeBridge();
     public final FakeController controller =
             new FakeController(created -> destination.topic(created.name(), created.topicId(), created.partitions()));
@@ -56,7 +57,7 @@ public final class CoordinatorFixture implements AutoCloseable {
     /** @param discovery how often it looks for new topics */
     public CoordinatorFixture(Duration discovery) {
         bridge.rule(controller::answer);
-        coordinator = new MirrorCoordinator(parts(discovery), () -> {
+        coordinator = new MirrorCoordinator(parts(discovery), new CleanupConfig(Duration.ofDays(1), 1_000), () -> {
             throw new AssertionError("no mirror of this fixture enables consistent failover");
         });
     }

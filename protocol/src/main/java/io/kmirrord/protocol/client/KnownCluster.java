@@ -6,12 +6,15 @@ import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.LeaderHint;
 import io.kmirrord.protocol.PartitionLeader;
 import io.kmirrord.protocol.Peer;
+import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -23,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownCluster {
 
+    /** A broker that has just started does not know all topics yet. */
+    static final Duration FORGET_AFTER = Duration.ofSeconds(15);
+
     /** All guarded by this. */
     private final Map<Integer, Endpoint> brokers = new HashMap<>();
 
@@ -30,6 +36,9 @@ final class KnownCluster {
     private final Map<String, Uuid> topicIds = new HashMap<>();
     /** Partitions whose known leader has failed a request. */
     private final Set<TopicPartition> doubted = new HashSet<>();
+
+    /** When a response last had each topic. */
+    private final Map<String, Long> listedNs = new HashMap<>();
 
     private @Nullable String clusterId;
 
@@ -59,6 +68,27 @@ final class KnownCluster {
         require(metadata.clusterId(), "the source reports");
         brokers.putAll(metadata.brokers());
         metadata.topics().forEach(this::update);
+    }
+
+    /** Forgets the requested topics that the response lacks, unless a recent response had them. */
+    synchronized void forgetDeleted(TopicSelection requested, ClusterMetadata response, long nowNs) {
+        for (ClusterMetadata.Topic topic : response.topics()) {
+            if (topic.name() != null && topic.error() != Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+                listedNs.put(topic.name(), nowNs);
+            }
+        }
+        Set<String> covered = requested instanceof TopicSelection.Names some
+                ? some.names()
+                : requested.equals(TopicSelection.all()) ? listedNs.keySet() : Set.of();
+        Set<String> deleted = covered.stream()
+                .filter(name -> nowNs - listedNs.getOrDefault(name, nowNs) >= FORGET_AFTER.toNanos())
+                .collect(Collectors.toSet());
+        if (!deleted.isEmpty()) {
+            listedNs.keySet().removeAll(deleted);
+            topicIds.keySet().removeAll(deleted);
+            leaders.keySet().removeIf(partition -> deleted.contains(partition.topic()));
+            doubted.retainAll(leaders.keySet());
+        }
     }
 
     private void require(@Nullable String id, String who) {

@@ -64,6 +64,7 @@ public final class NettyWireClient implements WireClient {
                         .thenApply(answer -> {
                             ClusterMetadata metadata = MetadataCodec.read(answer);
                             cluster.update(metadata);
+                            cluster.forgetDeleted(topics, metadata, System.nanoTime());
                             return metadata;
                         }),
                 result);

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -65,6 +66,14 @@ final class SessionState {
 
     /** Takes up what changed; a partition in both collections is changed. */
     void update(Collection<FetchPosition> newPositions, Collection<TopicIdPartition> removed) {
+        // Only when most names are unused, so that a removal does not cost a pass over all partitions.
+        if (Math.max(names.size(), ids.size()) > 2 * positions.size()) {
+            ids.keySet().retainAll(topics());
+            names.keySet()
+                    .retainAll(positions.keySet().stream()
+                            .map(TopicIdPartition::topicId)
+                            .collect(Collectors.toSet()));
+        }
         for (TopicIdPartition partition : removed) {
             if (positions.remove(partition) != null) {
                 count(partition, -1);

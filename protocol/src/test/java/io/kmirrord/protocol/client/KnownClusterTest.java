@@ -8,9 +8,12 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.Peer;
+import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireException;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +40,32 @@ final class KnownClusterTest {
         assertThat(cluster.brokers()).as("nothing of it is taken up").isEmpty();
         cluster.update(new ClusterMetadata("one", Map.of(7, ADDRESS), List.of()));
         assertThat(cluster.brokers()).containsOnlyKeys(7);
+    }
+
+    @Test
+    void aDeletedTopicIsForgottenButNotAtTheFirstResponseWithoutIt() {
+        KnownCluster cluster = new KnownCluster("one");
+        TopicPartition partition = new TopicPartition("a", 0);
+        ClusterMetadata with = new ClusterMetadata(
+                "one",
+                Map.of(),
+                List.of(new ClusterMetadata.Topic(
+                        "a",
+                        new Uuid(1, 1),
+                        Errors.NONE,
+                        false,
+                        List.of(new ClusterMetadata.Partition(0, 1, 0, List.of(1), List.of(1), Errors.NONE)))));
+        ClusterMetadata without = new ClusterMetadata("one", Map.of(), List.of());
+        long laterNs = KnownCluster.FORGET_AFTER.toNanos();
+        cluster.update(with);
+        cluster.forgetDeleted(TopicSelection.all(), with, 0);
+
+        cluster.forgetDeleted(TopicSelection.all(), without, laterNs - 1);
+        cluster.forgetDeleted(TopicSelection.names("b"), without, laterNs);
+        assertThat(cluster.leader(partition)).isPresent();
+
+        cluster.forgetDeleted(TopicSelection.all(), without, laterNs);
+        assertThat(cluster.leader(partition)).isEmpty();
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the topics that a start without {@code --topics} leaves alone, because their applications have moved to the destination.
  * A quiet one has no records that would need a confirmation, but it would become read-only and lose its group offsets. Stateless.
  */
-final class MovedTopics {
+public final class MovedTopics {
     private MovedTopics() {}
 
     /**
@@ -108,6 +108,11 @@ final class MovedTopics {
         });
         moved.removeAll(view.drilled(facts.mirror()));
         return moved;
+    }
+
+    /** Returns whether operations with this verb are evidence of a move. */
+    public static boolean mayMove(String verb) {
+        return moves(verb, true, true);
     }
 
     /** A start is how the runbooks undo an incomplete promotion. */

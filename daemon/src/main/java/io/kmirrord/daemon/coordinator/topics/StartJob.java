@@ -97,6 +97,9 @@ public final class StartJob {
     @Nullable
     public Duration run() {
         MirrorFacts facts = calls.facts().orElse(null);
+        if (facts != null) {
+            answered.retainAll(facts.starts().keySet());
+        }
         RecordKey.Request key = facts == null
                 ? null
                 : facts.starts().keySet().stream()

@@ -56,6 +56,7 @@ final class ConfigWrites {
     Map<String, Map<String, RefusedValue>> refused() {
         long now = state.nowMs();
         refused.values().forEach(keys -> keys.values().removeIf(one -> now - one.atMs() >= REFUSED_AGAIN_MS));
+        refused.values().removeIf(Map::isEmpty);
         return refused;
     }
 

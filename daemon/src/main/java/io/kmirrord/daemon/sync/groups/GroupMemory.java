@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.StateName;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,13 @@ final class GroupMemory {
         return taken.keySet().stream().map(Pair::group).collect(Collectors.toSet());
     }
 
-    /** Forgets topics that are in another generation by now. To be called before {@link #last}. */
+    /** Forgets topics that are gone or in another generation by now. To be called before {@link #last}. */
     void enter(GroupFacts facts) {
+        if (generations.keySet().retainAll(facts.generations().keySet())) {
+            taken.keySet()
+                    .removeIf(pair -> !generations.containsKey(pair.partition().topic()));
+            seen.removeIf(partition -> !generations.containsKey(partition.topic()));
+        }
         facts.generations().forEach((topic, generation) -> {
             Long before = generations.put(topic, generation);
             if (before != null && !before.equals(generation)) {
@@ -66,8 +72,20 @@ final class GroupMemory {
         return known ? theirs.offset() : -1;
     }
 
+    /** Every round requests the remembered groups from the source, including those that have expired on both clusters. */
+    private void forgetDeletedGroups(GroupRound round) {
+        if (round.source().isComplete() && round.local().isComplete()) {
+            Predicate<String> deleted = group -> !round.source().groups().containsKey(group)
+                    && !round.local().groups().containsKey(group)
+                    && !round.committed().failed().containsKey(group);
+            taken.keySet().removeIf(pair -> deleted.test(pair.group()));
+            open.removeIf(deleted);
+        }
+    }
+
     /** Remembers a round whose commits are done. */
     void remember(GroupRound round, GroupPlan plan, Map<String, CommitRefusal> refused) {
+        forgetDeletedGroups(round);
         plan.outcomes().forEach((pair, outcome) -> {
             if (outcome.taken() && !refused.containsKey(pair.group())) {
                 taken.put(pair, outcome.theirs());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.kafka.HookTarget.ProduceSplit;
 import io.kmirrord.bridge.kafka.rpo.RpoLeaders;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import kafka.cluster.Partition;
 import kafka.coordinator.transaction.TransactionCoordinator;
 import kafka.server.KafkaApis;
@@ -28,6 +30,7 @@ import org.apache.kafka.common.requests.TransactionResult;
 import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicsDelta;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.CompletedTxn;
 import org.apache.kafka.storage.internals.log.LogSegment;
@@ -52,6 +55,7 @@ public final class BrokerHooks implements HookTarget {
     private final ResetKeeper resets;
     private final StaleLogs staleLogs;
     private final RejectedBatches rejected;
+    private final Refusals refusals;
     private final Gate gate;
     private final ProduceHook produce;
     private final MovedClients moved;
@@ -69,7 +73,7 @@ public final class BrokerHooks implements HookTarget {
         this.staleLogs = new StaleLogs(node);
         this.resets = new ResetKeeper(node.line().log());
         LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-        Refusals refusals = new Refusals(node.line().log(), clockMs);
+        this.refusals = new Refusals(node.line().log(), clockMs);
         this.rejected = new RejectedBatches(node.line(), clockMs);
         this.gate = new Gate(node.fences(), resets, refusals, rejected);
         this.produce = new ProduceHook(
@@ -156,6 +160,13 @@ public final class BrokerHooks implements HookTarget {
         follower.afterApplied((MetadataDelta) delta, (MetadataImage) image);
         resets.forgotten().expire();
         rejected.expire();
+        TopicsDelta topics = ((MetadataDelta) delta).topicsDelta();
+        if (topics != null && !topics.deletedTopicIds().isEmpty()) {
+            Predicate<String> exists = name -> ((MetadataImage) image).topics().getTopic(name) != null;
+            resets.retain(exists);
+            staleLogs.retain(exists);
+            refusals.retain(exists);
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.kmirrord.bridge.kafka;
 import io.kmirrord.bridge.server.LogText;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,11 @@ final class RefusalLog {
     static final long WINDOW_MS = 60_000;
 
     private final Map<String, Window> windows = new ConcurrentHashMap<>();
+
+    /** Forgets the topics that no longer exist. */
+    void retain(Predicate<String> exists) {
+        windows.keySet().removeIf(exists.negate());
+    }
 
     private static final class Window {
         private long endsMs = Long.MIN_VALUE;

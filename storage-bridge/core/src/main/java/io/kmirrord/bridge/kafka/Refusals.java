@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka;
 
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,11 @@ final class Refusals {
     Refusals(LogLine line, LongSupplier clockMs) {
         this.line = line;
         this.clockMs = clockMs;
+    }
+
+    /** Forgets the topics that no longer exist. */
+    void retain(Predicate<String> exists) {
+        lines.retain(exists);
     }
 
     /** Returns whether this thread serves a request of a transaction coordinator; false if that is unknown. */

@@ -5,6 +5,7 @@ import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.slf4j.Logger;
@@ -66,6 +67,11 @@ final class ResetKeeper {
                     outcome.mark(),
                     leaderEpoch);
         }
+    }
+
+    /** Forgets the topics that no longer exist. */
+    void retain(Predicate<String> exists) {
+        done.keySet().removeIf(partition -> !exists.test(partition.topic()));
     }
 
     /** Drops what is kept of partitions that are not led here any more. */

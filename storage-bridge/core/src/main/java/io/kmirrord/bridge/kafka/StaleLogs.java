@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import kafka.cluster.Partition;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.common.TopicPartition;
@@ -103,6 +104,11 @@ final class StaleLogs {
             partition.truncateFullyAndStartAt(0, true, Optional.empty());
         }
         partition.truncateFullyAndStartAt(0, false, Optional.empty());
+    }
+
+    /** Forgets the topics that no longer exist. */
+    void retain(Predicate<String> exists) {
+        good.keySet().removeIf(partition -> !exists.test(partition.topic()));
     }
 
     /** Drops what is kept of a partition that this node leads. */

@@ -27,6 +27,15 @@ final class RefusalLogTest {
         assertThat(refuse("a", RefusalLog.WINDOW_MS + 1)).isNull();
     }
 
+    @Test
+    void aDeletedTopicIsForgotten() {
+        refuse("a", 0);
+        refuse("b", 0);
+        log.retain("a"::equals);
+        assertThat(refuse("a", 1)).isNull();
+        assertThat(refuse("b", 1)).contains("rejected 1 write");
+    }
+
     /** Any application may choose its client id. */
     @Test
     void aClientIdForgesNoLine() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes fences at the controller, on its event thread. Stateless. */
 final class FenceRecords {
-    private static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, Fence.RESOURCE_NAME);
+    static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, Fence.RESOURCE_NAME);
 
     /** The only one that ConfigRecord has, up to metadata version 4.4. */
     private static final short RECORD_VERSION = 0;

@@ -42,6 +42,7 @@ public final class KafkaOperations implements BridgeOperations {
         this.watches = new WatchHub(node, replicas);
         node.addImageListener((delta, next) -> image = next);
         node.addImageListener(new ReplicaKeeper(node, new Pacer(settings.metadataRecordsPerSecond())));
+        node.addImageListener(new MetadataCleanup(node, settings));
         node.addImageListener(new SnapshotKeeper(node));
         node.addImageListener(new OpenedLogs(node));
         this.controllers = new ControllerLinks(node);

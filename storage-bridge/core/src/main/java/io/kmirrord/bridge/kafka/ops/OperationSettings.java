@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.MovableClients;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
@@ -14,13 +15,15 @@ import java.util.Set;
  * @param metadataRecordsPerSecond pace of ENSURE_EPOCH, so that heartbeats get through (hazards.md#metadata-overload)
  * @param topics that may become mirrors
  * @param moves the clients that a switchover may move
+ * @param cleanupDelay for which the fence of a deleted topic is kept
  */
 public record OperationSettings(
         long diskFloorBytes,
         int diskFloorPercent,
         int metadataRecordsPerSecond,
         AllowedTopics topics,
-        MovableClients moves) {
+        MovableClients moves,
+        Duration cleanupDelay) {
     /** Key of {@link #diskFloorBytes} in bridge.properties. */
     public static final String DISK_FLOOR_BYTES = "disk.floor.bytes";
 
@@ -33,12 +36,19 @@ public record OperationSettings(
     /** Key of {@link #fencesRequired} in bridge.properties. */
     public static final String FENCES_REQUIRED = "fences.required";
 
+    /** Key of {@link #cleanupDelay} in bridge.properties. */
+    public static final String CLEANUP_DELAY_MS = "cleanup.delay.ms";
     /** Every key that {@link #of} reads. */
-    public static final Set<String> KEYS =
-            Set.of(DISK_FLOOR_BYTES, METADATA_RECORDS_PER_SECOND, TOPICS_ALLOWED, FENCES_REQUIRED, MovableClients.KEY);
+    public static final Set<String> KEYS = Set.of(
+            DISK_FLOOR_BYTES,
+            METADATA_RECORDS_PER_SECOND,
+            TOPICS_ALLOWED,
+            FENCES_REQUIRED,
+            MovableClients.KEY,
+            CLEANUP_DELAY_MS);
 
     public static final OperationSettings DEFAULT =
-            new OperationSettings(-1, 0, 2_000, AllowedTopics.parse("*"), MovableClients.ALL);
+            new OperationSettings(-1, 0, 2_000, AllowedTopics.parse("*"), MovableClients.ALL, Duration.ofDays(1));
 
     private static final long DEFAULT_FLOOR_BYTES = 10L << 30;
     private static final int DEFAULT_FLOOR_DIVISOR = 20;
@@ -71,7 +81,20 @@ public record OperationSettings(
                         .getOrDefault(METADATA_RECORDS_PER_SECOND, Integer.toString(DEFAULT.metadataRecordsPerSecond()))
                         .trim()),
                 AllowedTopics.parse(properties.getOrDefault(TOPICS_ALLOWED, "*")),
-                MovableClients.parse(properties.getOrDefault(MovableClients.KEY, "*")));
+                MovableClients.parse(properties.getOrDefault(MovableClients.KEY, "*")),
+                parseDelay(properties));
+    }
+
+    private static Duration parseDelay(Map<String, String> properties) {
+        String text = properties
+                .getOrDefault(
+                        CLEANUP_DELAY_MS, Long.toString(DEFAULT.cleanupDelay().toMillis()))
+                .trim();
+        if (!text.matches("[1-9][0-9]{3,17}")) {
+            throw new IllegalArgumentException(
+                    CLEANUP_DELAY_MS + "=" + text + "; accepted: 1000 or more milliseconds, with at most 18 digits");
+        }
+        return Duration.ofMillis(Long.parseLong(text));
     }
 
     /**

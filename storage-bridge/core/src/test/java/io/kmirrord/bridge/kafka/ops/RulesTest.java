@@ -12,6 +12,7 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Phase;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -118,10 +119,14 @@ final class RulesTest {
         assertThat(OperationSettings.of(Map.of("disk.floor.bytes", " 7 ")).floorOf(1L << 50))
                 .isEqualTo(7);
         assertThat(OperationSettings.of(Map.of())).isEqualTo(OperationSettings.DEFAULT);
-        assertThatThrownBy(() -> new OperationSettings(-2, 0, 1, AllowedTopics.parse("*"), MovableClients.ALL))
+        assertThatThrownBy(() -> new OperationSettings(
+                        -2, 0, 1, AllowedTopics.parse("*"), MovableClients.ALL, Duration.ofDays(1)))
                 .hasMessageContaining("disk.floor.bytes=-2");
-        assertThatThrownBy(() -> new OperationSettings(0, 0, 0, AllowedTopics.parse("*"), MovableClients.ALL))
+        assertThatThrownBy(() -> new OperationSettings(
+                        0, 0, 0, AllowedTopics.parse("*"), MovableClients.ALL, Duration.ofDays(1)))
                 .hasMessageContaining("metadata.records.per.second=0");
+        assertThatThrownBy(() -> OperationSettings.of(Map.of("cleanup.delay.ms", "999")))
+                .hasMessageContaining("cleanup.delay.ms=999");
     }
 
     @Test
