@@ -4,6 +4,7 @@ package io.kmirrord.cli.plan;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.TopicConfigValues;
 import io.kmirrord.statetopic.AclScope;
@@ -39,7 +40,8 @@ public final class SettingsCheck {
             groups("groups.include", settings.groups().includes(), problems);
             groups("groups.exclude", settings.groups().excludes(), problems);
             acls(settings.acls(), problems);
-            unmarked(settings.marks(), problems);
+            topics(MarkSettings.TOPICS, settings.marks().topics(), problems);
+            topics(OrderSetting.KEY, settings.order().entries(), problems);
             return problems;
         } catch (SettingsException e) {
             return e.problems();
@@ -64,11 +66,11 @@ public final class SettingsCheck {
         }
     }
 
-    private static void unmarked(MarkSettings settings, List<String> problems) {
+    private static void topics(String key, List<String> patterns, List<String> problems) {
         try {
-            TopicPatterns.parse(settings.topics());
+            TopicPatterns.parse(patterns);
         } catch (BadPatternException e) {
-            problems.add(MarkSettings.TOPICS + ": pattern '" + e.pattern() + "': " + e.why()
+            problems.add(key + ": pattern '" + e.pattern() + "': " + e.why()
                     + "; accepted: topic names and RE2 patterns of whole names, comma-separated");
         }
     }

@@ -12,15 +12,19 @@ import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.consistent.plan.Outline;
 import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.DestinationClient;
 import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import io.kmirrord.statetopic.BadPatternException;
+import io.kmirrord.statetopic.TopicOrder;
 import io.kmirrord.statetopic.kafka.Answers;
 import java.time.Duration;
 import java.util.Collections;
@@ -31,6 +35,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 
 /** Makes, stores and finds the decisions of a mirror. Blocks, and fails with {@link NoAnswerException} if the destination does. */
@@ -57,8 +62,28 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
         }
         try (DestinationClient destination = open()) {
             LocalLogs logs = new LocalLogs(scope, topics, journal, limits, destination.client());
-            return new Search(scope, logs, journal.read(destination.client())).run(wanted, journal.refusal());
+            return new Search(scope, logs, journal.read(destination.client()), order(scope), calls.nowMs())
+                    .run(wanted, journal.refusal());
         }
+    }
+
+    private static TopicOrder order(Scope scope) throws NoRecoveryPoint {
+        try {
+            return new TopicOrder(scope.settings().order());
+        } catch (BadPatternException e) {
+            throw new NoRecoveryPoint(OrderSetting.KEY + " has the invalid pattern '" + e.pattern() + "': " + e.why()
+                    + "; correct it with mirrorctl config");
+        }
+    }
+
+    /** Returns a line for the topics that an order places before those of a failover, but that are no part of it. */
+    private static Optional<String> unordered(Scope scope, Decision decision) throws NoRecoveryPoint {
+        Set<String> omitted = order(scope)
+                .omittedBefore(decision.topics().keySet(), scope.topics().keySet());
+        return omitted.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the order after these topics, which are no part of this failover: " + NameList.of(omitted));
     }
 
     /**
@@ -95,7 +120,10 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
                 .toList();
         return new Preview(
                 sets,
-                Optional.of(decision.changing(changes.count(), unknown))
+                Optional.of(decision.changing(
+                                changes.count(),
+                                Stream.concat(unordered(scope, decision).stream(), unknown.stream())
+                                        .toList()))
                         .filter(all -> sets.blocked().isEmpty()));
     }
 

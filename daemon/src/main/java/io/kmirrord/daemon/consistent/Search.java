@@ -13,6 +13,7 @@ import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.statetopic.TopicOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +51,7 @@ final class Search {
     private final Map<String, Span> needed = new HashMap<>();
 
     /** @param contents read after the ends of the logs, so that it knows as many of their transactions as possible */
-    Search(Scope scope, LocalLogs logs, Contents contents) {
+    Search(Scope scope, LocalLogs logs, Contents contents, TopicOrder order, long nowMs) {
         this.scope = scope;
         this.logs = logs;
         this.contents = contents;
@@ -59,8 +60,10 @@ final class Search {
         long deadlineNanos = System.nanoTime() + MOST_TIME.toNanos();
         rules = new PointSearch.Rules(
                 new GroupScope(scope.settings().groups())::means,
+                order,
                 scope.settings().consistentWindowMs(),
                 contents.spans().mapToLong(Span::lastMs).max().orElse(0),
+                nowMs,
                 () -> System.nanoTime() - deadlineNanos > 0);
     }
 
@@ -149,7 +152,7 @@ final class Search {
                     && part.size() < blocked.topics().size()
                     && covered(verdicts(outline, List.of(new TopicSet(part, List.of(), true)))) > 0) {
                 reason +=
-                        ". The others have a recovery point if only these are excluded, whose transactions are then not covered: "
+                        ". The others have a recovery point if only these are excluded, whose transactions and order are then not covered: "
                                 + NameList.of(Objects.requireNonNull(usable.get(false)));
                 break;
             }
@@ -178,7 +181,7 @@ final class Search {
                         .filter(name -> !scope.topics().containsKey(name) && selected.means(name) && wanted.test(name))
                         .filter(name -> outline.last().absence(name) != Round.Absence.DELETED)
                         .forEach(names::add));
-        return contents.links().sets(names, scope.settings().topicNames()).stream()
+        return contents.links().sets(names, scope.settings().topicNames(), rules.order()).stream()
                 .filter(set -> set.topics().stream().anyMatch(own::contains))
                 .toList();
     }

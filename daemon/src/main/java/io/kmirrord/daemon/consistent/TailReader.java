@@ -7,6 +7,7 @@ import io.kmirrord.daemon.consistent.journal.InternalRecords;
 import io.kmirrord.daemon.consistent.journal.LogScanner;
 import io.kmirrord.daemon.consistent.journal.UnreadableRecord;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
+import io.kmirrord.daemon.consistent.plan.PlainRecords;
 import io.kmirrord.daemon.consistent.plan.Tail;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.protocol.ClusterMetadata;
@@ -105,6 +106,7 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
         private final long highWatermark;
         private final Map<Long, Open> open = new HashMap<>();
         private final List<Tail.Committed> commits = new ArrayList<>();
+        private final PlainRecords.Builder plain = new PlainRecords.Builder();
         private long from;
         private boolean gap;
         private long hole = -1;
@@ -160,9 +162,23 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
                         new Open(batch.baseOffset(), batch.lastOffset()),
                         (older, newer) -> new Open(older.first(), newer.last()));
             }
+            if (range.ordered()) {
+                takePlain(batch);
+            }
             epoch = batch.partitionLeaderEpoch();
             next = batch.nextOffset();
             skip();
+        }
+
+        /** Offsets that are missing count too, because the log cannot end after them. */
+        private void takePlain(RecordBatch batch) {
+            boolean compacted = !LogScanner.isComplete(next, batch);
+            if (compacted || !batch.isTransactional()) {
+                plain.add(new PlainRecords.Run(next, batch.nextOffset(), batch.partitionLeaderEpoch(), epoch));
+                if (batch.nextOffset() > range.needed()) {
+                    plain.addLater(batch.maxTimestamp(), compacted);
+                }
+            }
         }
 
         private void takeMarker(TopicPartition partition, RecordBatch batch) {
@@ -186,14 +202,18 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
 
         private void skip() {
             if (next >= range.needed() && next < range.skipTo() && !isComplete()) {
-                next = Math.min(range.skipTo(), end);
+                long to = Math.min(range.skipTo(), end);
+                if (range.ordered()) {
+                    plain.add(new PlainRecords.Run(next, to, -1, epoch));
+                }
+                next = to;
                 examines = false;
                 epoch = -1;
             }
         }
 
         Tail tail() {
-            return new Tail(logStart, from, gap, end, epoch, commits, hole, highWatermark);
+            return new Tail(logStart, from, gap, end, epoch, commits, hole, highWatermark, plain.build());
         }
     }
 }

@@ -50,7 +50,7 @@ class TailReaderTest {
     }
 
     private static Tail read(long logStart, long wanted, long end, RecordBatch... batches) {
-        return read(logStart, new Tail.Range(wanted, end, 0, 0), end, batches);
+        return read(logStart, new Tail.Range(wanted, end, 0, 0, false), end, batches);
     }
 
     private static Tail read(long logStart, Tail.Range range, long end, RecordBatch... batches) {
@@ -81,7 +81,7 @@ class TailReaderTest {
     void beyondTheJournalTheTailEndsBeforeTheFirstCommitThatIsNotExamined() {
         Tail tail = read(
                 0,
-                new Tail.Range(0, 0, -1, 0),
+                new Tail.Range(0, 0, -1, 0, false),
                 9,
                 records(1, 3, 0, 0),
                 marker(1, 1, ControlRecordType.COMMIT),
@@ -97,7 +97,7 @@ class TailReaderTest {
     void recordsThatAreMissingBeyondTheJournalAreNoGap() {
         Tail tail = read(
                 0,
-                new Tail.Range(0, 1, 1_000, 0),
+                new Tail.Range(0, 1, 1_000, 0, false),
                 7,
                 records(1, 3, 0, 0),
                 records(1, 3, 5, 5),

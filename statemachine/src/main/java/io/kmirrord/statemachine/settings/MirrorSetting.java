@@ -214,6 +214,14 @@ public final class MirrorSetting {
             600_000,
             "How far a consistent failover goes back without --confirm-loss. Compaction and deletions on the destination are"
                     + " delayed by at least this time");
+    static final Setting<OrderSetting> CONSISTENT_ORDER = TABLE.optional(
+            OrderSetting.KEY,
+            OrderSetting.NONE,
+            OrderSetting::parse,
+            "[Stages of topics](consistent-failover.md#order-schemas-data-and-offsets) that a consistent failover keeps in order, such as"
+                    + " `_schemas>orders,db[.].*>connect-offsets`. `>` separates stages, `,` destination topic names and RE2 patterns, and `;`"
+                    + " independent orders. A topic belongs to the stage that names it, otherwise to the first matching pattern; `.*`"
+                    + " takes only the remaining topics. A transaction belongs to the earliest stage that it writes to");
 
     private MirrorSetting() {}
 }

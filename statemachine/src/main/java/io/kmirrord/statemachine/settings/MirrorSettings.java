@@ -45,6 +45,7 @@ public record MirrorSettings(
         VerifySettings verify,
         Set<Integer> ignoredNodes,
         long consistentWindowMs,
+        OrderSetting order,
         MarkSettings marks,
         ExcludedUsers excludedUsers) {
     public static final String CONSISTENT = "consistent.failover";
@@ -90,6 +91,7 @@ public record MirrorSettings(
                 VerifySettings.from(reader),
                 reader.get(MirrorSetting.IGNORED_NODES),
                 consistentWindowMs(reader),
+                reader.get(MirrorSetting.CONSISTENT_ORDER),
                 new MarkSettings(
                         reader.get(MirrorSetting.UNMARKED_STATE_LOGS), reader.get(MirrorSetting.UNMARKED_TOPICS)),
                 reader.get(MirrorSetting.USERS_EXCLUDE));

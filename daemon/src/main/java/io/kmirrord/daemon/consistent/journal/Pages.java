@@ -41,6 +41,9 @@ final class Pages {
     private long roundMs;
     private boolean news;
 
+    /** Whether the last round has other ends than the one before it. */
+    private boolean advanced;
+
     /** Blocks until the destination's groups are listed. */
     Pages(Recording recording, ClusterGroups destination, GroupScope synced) {
         this.recording = recording;
@@ -123,10 +126,11 @@ final class Pages {
         listing = destination.list(synced);
     }
 
-    /** The planner keeps a transaction only once the round after it is known. */
+    /** The planner keeps a transaction, or an ordered record, only once the round after it is known. */
     private boolean isNew(Round round) {
         Round before = Objects.requireNonNull(last);
-        return before.base() != null
+        return advanced
+                || before.base() != null
                 || hasEvents(before)
                 || hasEvents(round)
                 || !round.ends().equals(before.ends())
@@ -140,6 +144,7 @@ final class Pages {
     }
 
     private void keep(Round round) {
+        advanced = last != null && !last.ends().equals(round.ends());
         last = round;
         unwritten = JournalFormat.records(writer, written++, round);
     }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -45,6 +46,27 @@ record Figures(History history, Map<Integer, Tail> tails, Effects effects, Survi
         return Math.max(0, slowestMs - pointMs().orElse(slowestMs));
     }
 
+    /** Returns the newest round of which the orders truncate nothing; {@link History#NEVER} if they truncate no partition. */
+    int orderedRound() {
+        return survivors.orderedEnds().entrySet().stream()
+                .mapToInt(end -> history.replicated(end.getKey(), end.getValue().offset()))
+                .min()
+                .orElse(History.NEVER);
+    }
+
+    /**
+     * Returns how much the orders truncate because replication has outlasted the journal. Producers choose their timestamps, so
+     * these count only as far as the journal has been silent.
+     */
+    long unrecordedMs(long silentMs) {
+        return survivors.orderedEnds().keySet().stream()
+                .mapToLong(partition -> Math.min(
+                        silentMs,
+                        Objects.requireNonNull(tails.get(partition)).plain().laterMs()))
+                .max()
+                .orElse(0);
+    }
+
     long discardedMs() {
         if (tails.values().stream().anyMatch(tail -> tail.end() < tail.highWatermark())) {
             return Long.MAX_VALUE;
@@ -74,9 +96,18 @@ record Figures(History history, Map<Integer, Tail> tails, Effects effects, Survi
                 .filter(offsets -> offsets > 0)
                 .toList();
         List<Decided> torn = torn();
+        long atMs = pointMs().orElse(history.round(replicated).atMs());
+        long extraLossMs = extraLossMs(replicated);
+        int ordered = orderedRound();
+        if (ordered < replicated) {
+            atMs = Math.min(atMs, history.round(ordered).atMs());
+            extraLossMs = Math.max(
+                    extraLossMs,
+                    history.round(replicated).atMs() - history.round(ordered).atMs());
+        }
         return new RecoveryPoint(
-                pointMs().orElse(history.round(replicated).atMs()),
-                extraLossMs(replicated),
+                atMs,
+                extraLossMs,
                 undone.size(),
                 truncated.size(),
                 truncated.stream().mapToLong(Long::longValue).sum(),

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.consistent.plan;
 
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statetopic.TopicOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,10 +38,10 @@ public final class Links {
     private final Map<Link, Long> links = new HashMap<>();
 
     /**
-     * Topics that transactions connect, with the groups whose offsets they commit. Immutable.
+     * Topics that transactions or a declared order connect, with the groups whose offsets they commit. Immutable.
      *
      * @param topics in order, like {@code groups}
-     * @param linked false for a single topic that no transaction uses
+     * @param linked false for a single topic that no transaction or order uses
      */
     public record TopicSet(List<String> topics, List<String> groups, boolean linked) {
         public TopicSet {
@@ -119,7 +120,7 @@ public final class Links {
     }
 
     /** Divides topics into their sets, ordered by their first topic. Other recorded topics connect too, but are not listed. */
-    public List<TopicSet> sets(Collection<String> topics, TopicNames names) {
+    public List<TopicSet> sets(Collection<String> topics, TopicNames names, TopicOrder order) {
         Set<String> wanted = Set.copyOf(topics);
         Map<Node, Node> parents = new HashMap<>();
         for (Link link : links.keySet()) {
@@ -131,6 +132,12 @@ public final class Links {
                 default -> Optional.of(link.node());
             };
             used.ifPresent(node -> parents.put(root(parents, producer), root(parents, node)));
+        }
+        for (List<List<String>> stages : order.stages(topics)) {
+            Node first = topic(stages.get(0).get(0));
+            stages.stream()
+                    .flatMap(List::stream)
+                    .forEach(name -> parents.put(root(parents, topic(name)), root(parents, first)));
         }
         Map<Node, List<String>> groups = new HashMap<>();
         for (String group : new TreeSet<>(groups())) {

@@ -5,6 +5,7 @@ import io.kmirrord.daemon.consistent.plan.Effects.Write;
 import io.kmirrord.daemon.consistent.plan.History.Decided;
 import io.kmirrord.daemon.consistent.plan.Round.Offset;
 import io.kmirrord.statemachine.Rewind;
+import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.StreamsTopics;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +21,8 @@ import java.util.stream.Collectors;
  * Plans a consistent failover.
  *
  * <p>It examines only the ends of the logs, from an <em>anchor</em> round on. An anchor is valid if every transaction that can have
- * a marker below its ends is kept, and if no offset from its floors on is missing. Everything below it then needs no evidence:
+ * a marker below its ends is kept, if no order truncates below them, and if no offset from its floors on is missing.
+ * Everything below it then needs no evidence:
  * compaction, on either cluster, has only acted on transactions that are kept.
  *
  * @param tails of the partitions to fail over, by their number in the history
@@ -33,7 +35,8 @@ public record Planner(
         Map<Integer, Tail> tails,
         Predicate<String> groups,
         Predicate<String> transactional,
-        IntFunction<Deletion> deletion) {
+        IntFunction<Deletion> deletion,
+        Ordering ordering) {
     /** Returns the plan that keeps the most. */
     public RecoveryPlan plan() throws NoRecoveryPoint {
         int replicated = history.replicated(tails.entrySet().stream()
@@ -107,7 +110,8 @@ public record Planner(
 
     private RecoveryPlan plan(int anchor, int replicated) throws NoRecoveryPoint {
         Effects effects = Effects.after(anchor, history, tails);
-        Survivors survivors = new Survivors(anchor, replicated, effects, tails);
+        Survivors survivors = new Survivors(anchor, replicated, effects, this);
+        requireOrderedFrom(anchor, survivors);
         // A transaction that the next round would have read is undone too.
         int firstUndone = history.last() + 1;
         for (Decided one : effects.transactions()) {
@@ -123,20 +127,44 @@ public record Planner(
         }
         Figures figures = new Figures(history, tails, effects, survivors);
         GroupPositions positions = new GroupPositions(this, anchor, effects, survivors);
-        List<Offset> offsets = positions.after(Math.min(replicated, firstUndone - 2));
+        int whole = Math.min(firstUndone - 1, figures.orderedRound());
+        List<Offset> offsets = positions.after(Math.min(replicated, whole - 1));
         return new RecoveryPlan(
                 targets(effects, survivors),
                 offsets,
                 positions.groups(),
                 figures.point(replicated, groups, positions.skipped()),
-                history.round(Math.min(replicated, firstUndone - 1)).atMs(),
-                figures.discardedMs(),
+                history.round(Math.min(replicated, whole)).atMs(),
+                Math.max(figures.discardedMs(), figures.unrecordedMs(ordering.silentMs())),
                 positions.expired());
+    }
+
+    /** Below the anchor, a record can have been compacted away in favour of one that the order truncates. */
+    private void requireOrderedFrom(int anchor, Survivors survivors) throws NoRecoveryPoint {
+        for (Ordering.Limits order : survivors.limits()) {
+            if (order.round() < anchor) {
+                throw new NoRecoveryPoint(
+                        OrderSetting.KEY + " needs an older point than the journal has. If this persists,"
+                                + " check that the orders agree, and that no transaction leads from a later stage to an earlier one",
+                        true);
+            }
+            for (Map.Entry<Integer, PlainRecords.End> end :
+                    survivors.orderedEnds().entrySet()) {
+                long logStart = Objects.requireNonNull(tails.get(end.getKey())).logStart();
+                long bound = order.bound(end.getKey());
+                // A log start offset need not be a batch boundary.
+                if (bound < logStart && end.getValue().offset() == logStart) {
+                    throw new NoRecoveryPoint(OrderSetting.KEY + " needs a truncation to offset " + bound + ", but "
+                            + deleted(end.getKey()));
+                }
+            }
+        }
     }
 
     private Map<Integer, Rewind.Target> targets(Effects effects, Survivors survivors) {
         Map<Integer, List<Long>> reopened = new HashMap<>();
         Map<Integer, Integer> epochs = new HashMap<>();
+        survivors.orderedEnds().forEach((partition, end) -> epochs.put(partition, end.epoch()));
         for (Write write : effects.writes()) {
             long end = survivors.end(write.partition());
             if (write.records().marker() == end) {

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.consistent.plan;
 import io.kmirrord.daemon.consistent.plan.Links.TopicSet;
 import io.kmirrord.daemon.consistent.plan.Slices.Slice;
 import io.kmirrord.statemachine.settings.StreamsTopics;
+import io.kmirrord.statetopic.TopicOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,9 +51,16 @@ public final class PointSearch {
      *
      * @param groups whose offsets the failover sets
      * @param newestMs wall clock time of the last round of any recording
+     * @param nowMs wall clock time of the search
      * @param late whether the time for the search is over
      */
-    public record Rules(Predicate<String> groups, long windowMs, long newestMs, BooleanSupplier late) {}
+    public record Rules(
+            Predicate<String> groups,
+            TopicOrder order,
+            long windowMs,
+            long newestMs,
+            long nowMs,
+            BooleanSupplier late) {}
 
     /** @param topics those of the newest base, followed by the partitions that were created since */
     public PointSearch(Outline outline, List<Round.Topic> topics, Links links, Logs logs, Rules rules) {
@@ -285,18 +293,46 @@ public final class PointSearch {
             most++;
         }
         Slice slice = slices.around(span, most);
-        List<Integer> own =
-                numbers(names.stream().filter(name -> !deleted.contains(name)).toList());
+        List<String> present =
+                names.stream().filter(name -> !deleted.contains(name)).toList();
+        List<Integer> own = numbers(present);
         History history = History.of(slice.rounds(), topics, own).orElseThrow();
         if (!usable.isEmpty()) {
             history = history.until(history.replicated(ends(own, usable)));
         }
-        RecoveryPlan plan = plan(history, slice, own);
+        RecoveryPlan plan =
+                plan(history, slice, own, ordering(present, most == newest() && slice.last() < newest() - 1));
         boolean old = isOld(plan.roundMs()) || plan.discardedMs() > rules.windowMs();
         Optional<String> caveat = old
                 ? failed.or(() -> Optional.of(lag(names, span)))
                 : plan.expired().stream().findFirst();
         return new Verdict.Point(sets, partitions, plan, deleted, spans.get(slice.first()), caveat);
+    }
+
+    /** @param withLater whether the two newest bases follow the slice, and have the same topics */
+    private Ordering ordering(List<String> names, boolean withLater) {
+        List<Map<Integer, Integer>> orders = new ArrayList<>();
+        for (List<List<String>> stages : rules.order().stages(names)) {
+            Map<Integer, Integer> order = new HashMap<>();
+            for (int stage = 0; stage < stages.size(); stage++) {
+                for (int number : numbers(stages.get(stage))) {
+                    order.put(number, stage);
+                }
+            }
+            orders.add(order);
+        }
+        Map<Integer, Ordering.Later> later = new HashMap<>();
+        if (withLater && !orders.isEmpty()) {
+            for (int number : numbers(
+                    names.stream().filter(name -> !outputs.contains(name)).toList())) {
+                long before = spans.get(newest() - 1).end(number);
+                long last = spans.get(newest()).end(number);
+                if (before != Round.UNKNOWN && last != Round.UNKNOWN) {
+                    later.put(number, new Ordering.Later(before, last));
+                }
+            }
+        }
+        return new Ordering(orders, later, rules.nowMs() - rules.newestMs());
     }
 
     private boolean isOld(long atMs) {
@@ -311,11 +347,12 @@ public final class PointSearch {
         return own.stream().collect(Collectors.toMap(number -> number, number -> end(number, usable)));
     }
 
-    private RecoveryPlan plan(History history, Slice slice, List<Integer> own) throws NoRecoveryPoint {
+    private RecoveryPlan plan(History history, Slice slice, List<Integer> own, Ordering ordering)
+            throws NoRecoveryPoint {
         int replicated = history.replicated(ends(own, Map.of()));
         for (int attempt = 0; ; attempt++) {
             int first = Math.max(0, replicated - DEPTHS.get(attempt));
-            Map<Integer, Tail> tails = tails(history, first, slice, own);
+            Map<Integer, Tail> tails = tails(history, first, slice, own, ordering);
             try {
                 return new Planner(
                                 history,
@@ -325,7 +362,8 @@ public final class PointSearch {
                                 number -> logs.deletion(
                                         partitions.get(number),
                                         Objects.requireNonNull(tails.get(number))
-                                                .logStart()))
+                                                .logStart()),
+                                ordering)
                         .plan();
             } catch (NoRecoveryPoint e) {
                 if (!e.longerTailsMayHelp() || first == 0) {
@@ -340,7 +378,7 @@ public final class PointSearch {
         }
     }
 
-    private Map<Integer, Tail> tails(History history, int first, Slice slice, List<Integer> own)
+    private Map<Integer, Tail> tails(History history, int first, Slice slice, List<Integer> own, Ordering ordering)
             throws NoRecoveryPoint {
         Map<TopicPartition, Tail.Range> ranges = new HashMap<>();
         for (int number : own) {
@@ -351,14 +389,17 @@ public final class PointSearch {
                             Math.max(history.round(first).floors().get(number), logs.limit(partition)),
                             history.end(history.last(), number),
                             slice.last() == newest() ? rules.windowMs() : -1,
-                            slices.unwrittenUntil(slice, number)));
+                            slices.unwrittenUntil(slice, number, ordering.has(number)),
+                            ordering.has(number)));
         }
         Map<TopicPartition, Tail> read = logs.tails(ranges);
         Map<Integer, Tail> tails = new HashMap<>();
         for (int number : own) {
             TopicPartition partition = partitions.get(number);
             Tail tail = Objects.requireNonNull(read.get(partition));
-            tails.put(number, isNoEvidence(partition, tail) ? tail.completeFrom(0) : tail);
+            // The record that replaced a compacted one may be truncated by the order, or not be replicated.
+            boolean compacted = ordering.has(number) && tail.hole() >= 0;
+            tails.put(number, !compacted && isNoEvidence(partition, tail) ? tail.completeFrom(0) : tail);
         }
         return tails;
     }

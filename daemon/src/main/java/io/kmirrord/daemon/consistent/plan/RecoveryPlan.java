@@ -14,7 +14,7 @@ import java.util.Set;
  * @param groups that use these partitions on the source, including those whose only offsets are undone
  * @param point without changed offsets, which the planner cannot know
  * @param roundMs wall clock time of the newest round whose transactions are all kept
- * @param discardedMs from the point to the newest commit marker that is truncated; {@link Long#MAX_VALUE} if a tail was not examined
+ * @param discardedMs from the point to the newest commit marker or ordered record that is truncated; {@link Long#MAX_VALUE} if a tail was not examined
  *     up to its high watermark
  * @param expired the input that a transactional application cannot process any more, a line each
  */

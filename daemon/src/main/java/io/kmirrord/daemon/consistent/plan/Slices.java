@@ -60,14 +60,19 @@ final class Slices {
         return loaded.get();
     }
 
-    /** Returns an offset below which a partition has no marker that is newer than a slice; 0 if none is known. */
-    long unwrittenUntil(Slice slice, int partition) {
+    /**
+     * Returns an offset below which a partition has no marker that is newer than a slice; 0 if none is known.
+     *
+     * @param ordered whether the log may end at {@link Ordering.Later#before}, which needs every offset from that base's floor on
+     */
+    long unwrittenUntil(Slice slice, int partition, boolean ordered) {
         // A marker can precede the round that reads its transaction by one round, so the newest base is no bound.
         int bound = spans.size() - 2;
         if (bound <= slice.last()) {
             return 0;
         }
         boolean written = spans.subList(slice.first(), spans.size()).stream().anyMatch(span -> span.writes(partition));
-        return written ? 0 : Math.max(0, spans.get(bound).end(partition));
+        long end = written ? 0 : Math.max(0, spans.get(bound).end(partition));
+        return ordered ? Math.min(end, spans.get(bound).floor(partition)) : end;
     }
 }

@@ -5,8 +5,10 @@ import io.kmirrord.daemon.consistent.plan.Effects.Consumed;
 import io.kmirrord.daemon.consistent.plan.Effects.Write;
 import io.kmirrord.daemon.consistent.plan.History.Decided;
 import io.kmirrord.daemon.consistent.plan.Round.Offset;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +23,13 @@ final class Survivors {
     /** By partition, the offset up to which the log has nothing that is undone. */
     private final Map<Integer, Long> intact = new HashMap<>();
 
+    /** The partitions that an order truncates. An undone transaction can end them earlier still. */
+    private final Map<Integer, PlainRecords.End> orderedEnds = new HashMap<>();
+
+    private List<Ordering.Limits> limits = List.of();
+
     /** @param replicated the newest round that all partitions have */
-    Survivors(int anchor, int replicated, Effects effects, Map<Integer, Tail> tails) {
+    Survivors(int anchor, int replicated, Effects effects, Planner planner) {
         this.anchor = anchor;
         this.effects = effects;
         // Whatever precedes a transaction that was prepared before the round is prepared in that round at the latest,
@@ -35,17 +42,19 @@ final class Survivors {
         effects.transactions().stream()
                 .filter(one -> isWhole(one, replicated) && one.preparedMs() < pointMs)
                 .forEach(one -> kept.add(one.number()));
-        tails.forEach((partition, tail) -> ends.put(partition, tail.end()));
+        planner.tails().forEach((partition, tail) -> ends.put(partition, tail.end()));
         intact.putAll(ends);
-        // With exact clocks nothing that is kept depends on anything else, and one pass changes nothing.
+        // With exact clocks and no order, nothing that is kept depends on anything else, and one pass changes nothing.
         int before;
+        boolean shortened;
         do {
             before = kept.size();
             truncate();
+            shortened = applyOrders(planner);
             undoTruncated();
             undoSuccessors();
             undoReaders();
-        } while (kept.size() < before);
+        } while (shortened || kept.size() < before);
     }
 
     private static boolean isWhole(Decided one, int replicated) {
@@ -64,6 +73,36 @@ final class Survivors {
     /** Returns where a partition of the failover ends. */
     long end(int partition) {
         return ends.getOrDefault(partition, Long.MAX_VALUE);
+    }
+
+    Map<Integer, PlainRecords.End> orderedEnds() {
+        return Collections.unmodifiableMap(orderedEnds);
+    }
+
+    /** Returns what the orders permit with these survivors. */
+    List<Ordering.Limits> limits() {
+        return limits;
+    }
+
+    /** Returns whether a log has become shorter. */
+    private boolean applyOrders(Planner planner) {
+        List<Decided> undone =
+                effects.transactions().stream().filter(one -> !keeps(one)).toList();
+        limits = planner.ordering().limits(planner.history(), planner.tails(), this::end, undone);
+        Map<Integer, PlainRecords.End> before = Map.copyOf(orderedEnds);
+        for (Ordering.Limits order : limits) {
+            effects.transactions().stream().filter(one -> !order.permits(one)).forEach(this::undo);
+            planner.tails()
+                    .forEach((partition, tail) -> tail.plain()
+                            .endFor(order.bound(partition))
+                            .filter(end -> end.offset() < end(partition))
+                            .ifPresent(end -> {
+                                orderedEnds.put(partition, end);
+                                ends.put(partition, end.offset());
+                                intact.merge(partition, end.offset(), Math::min);
+                            }));
+        }
+        return !before.equals(orderedEnds);
     }
 
     private void undo(@Nullable Decided transaction) {

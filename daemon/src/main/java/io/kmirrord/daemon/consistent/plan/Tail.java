@@ -12,6 +12,7 @@ import java.util.List;
  * @param endEpoch leader epoch of the batch before {@code end}; -1 if none was read
  * @param hole the first offset that is missing after one that is present; -1 if there is none
  * @param commits in the order of their markers
+ * @param plain none unless the range is ordered
  */
 public record Tail(
         long logStart,
@@ -21,14 +22,15 @@ public record Tail(
         int endEpoch,
         List<Committed> commits,
         long hole,
-        long highWatermark) {
+        long highWatermark,
+        PlainRecords plain) {
     public Tail {
         commits = List.copyOf(commits);
     }
 
     /** Creates a tail that was examined up to the high watermark, and has no hole. */
     public Tail(long logStart, long from, boolean gap, long end, int endEpoch, List<Committed> commits) {
-        this(logStart, from, gap, end, endEpoch, commits, -1, end);
+        this(logStart, from, gap, end, endEpoch, commits, -1, end, PlainRecords.NONE);
     }
 
     /**
@@ -37,12 +39,13 @@ public record Tail(
      * @param needed every offset from {@code from} up to this one is evidence; a later one that is missing is no gap
      * @param moreMs for how long after {@code needed} COMMIT markers are examined, by their timestamps
      * @param skipTo the journal shows that the log has no COMMIT marker from {@code needed} up to this offset
+     * @param ordered whether the partition is part of an {@link Ordering}
      */
-    public record Range(long from, long needed, long moreMs, long skipTo) {}
+    public record Range(long from, long needed, long moreMs, long skipTo, boolean ordered) {}
 
     /** Returns the same as if nothing were missing from an offset on. */
     Tail completeFrom(long offset) {
-        return new Tail(logStart, offset, false, end, endEpoch, commits, -1, highWatermark);
+        return new Tail(logStart, offset, false, end, endEpoch, commits, -1, highWatermark, plain);
     }
 
     /** Returns whether the log has no batch. */

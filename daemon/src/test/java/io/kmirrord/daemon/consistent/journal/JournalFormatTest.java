@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kmirrord.daemon.consistent.plan.Deletion;
 import io.kmirrord.daemon.consistent.plan.History;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
+import io.kmirrord.daemon.consistent.plan.Ordering;
 import io.kmirrord.daemon.consistent.plan.Planner;
 import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.daemon.consistent.plan.Tail;
@@ -310,7 +311,8 @@ class JournalFormatTest {
                             Map.of(0, new Tail(0, 0, false, 9, 1, List.of())),
                             group -> true,
                             group -> true,
-                            partition -> Deletion.RETENTION)
+                            partition -> Deletion.RETENTION,
+                            Ordering.NONE)
                     .plan();
             return true;
         } catch (NoRecoveryPoint e) {

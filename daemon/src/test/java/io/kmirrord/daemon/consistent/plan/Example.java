@@ -44,11 +44,13 @@ final class Example {
     boolean transactional = true;
 
     Deletion deletion = Deletion.UNREPLICATED;
+    Ordering ordering = Ordering.NONE;
 
     private final List<Round> rounds = new ArrayList<>();
     private final Long[] ends = {0L, 0L, 0L};
     private final List<List<Tail.Committed>> committed =
             List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    private final List<List<Long>> plain = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     private final List<Transaction> prepared = new ArrayList<>();
     private final List<Completion> completed = new ArrayList<>();
     private final List<Commit> commits = new ArrayList<>();
@@ -82,7 +84,7 @@ final class Example {
         }
 
         Pending write(int... partitions) {
-            Arrays.stream(partitions).forEach(partition -> records.put(partition, append(partition)));
+            Arrays.stream(partitions).forEach(partition -> records.put(partition, ends[partition]++));
             return this;
         }
 
@@ -115,7 +117,7 @@ final class Example {
         Pending marker(int partition) {
             Long first = records.remove(partition);
             if (first != null) {
-                long marker = append(partition);
+                long marker = ends[partition]++;
                 committed
                         .get(partition)
                         .add(new Tail.Committed(producer, epoch, markerMs, first, first, marker, (int) marker - 1));
@@ -150,6 +152,7 @@ final class Example {
 
     /** Appends a record outside of a transaction, and returns its offset. */
     long append(int partition) {
+        plain.get(partition).add(ends[partition]);
         return ends[partition]++;
     }
 
@@ -199,9 +202,30 @@ final class Example {
             List<Tail.Committed> read = committed.get(partition).stream()
                     .filter(one -> one.first() >= from && one.marker() < end)
                     .toList();
-            tails.put(partition, new Tail(logStart, from, afterGap > 0, end, (int) end - 1, read));
+            List<PlainRecords.Run> runs = plain.get(partition).stream()
+                    .filter(at -> at >= from && at < end)
+                    .map(at -> new PlainRecords.Run(at, at + 1, at.intValue(), at.intValue() - 1))
+                    .toList();
+            tails.put(
+                    partition,
+                    new Tail(
+                            logStart,
+                            from,
+                            afterGap > 0,
+                            end,
+                            (int) end - 1,
+                            read,
+                            -1,
+                            end,
+                            new PlainRecords(runs, 0, false)));
         }
-        return new Planner(history(rounds.size()), tails, group -> true, group -> transactional, partition -> deletion)
+        return new Planner(
+                        history(rounds.size()),
+                        tails,
+                        group -> true,
+                        group -> transactional,
+                        partition -> deletion,
+                        ordering)
                 .plan();
     }
 

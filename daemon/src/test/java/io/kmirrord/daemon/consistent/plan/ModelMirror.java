@@ -43,6 +43,11 @@ final class ModelMirror {
         }
     }
 
+    /** Stops the replication of a partition permanently. */
+    void cut(int partition) {
+        replicas.get(partition).pause(10 * DURATION_MS);
+    }
+
     /** Returns whether the recording is past its start, which waits for the transactions that were open. */
     boolean isRecording() {
         return !recorder.journal.isEmpty()
@@ -57,14 +62,14 @@ final class ModelMirror {
     /** Plans as if the source had failed now, and the newest rounds might not have been written. */
     List<Verdict.Point> plan() throws NoRecoveryPoint {
         List<Round> journal = recorder.journal;
-        int certain = time.below(ModelSource.TOPICS.size());
-        List<String> topics = IntStream.range(0, ModelSource.TOPICS.size())
+        int certain = time.below(source.topics.size());
+        List<String> topics = IntStream.range(0, source.topics.size())
                 .filter(topic -> !source.scenario.has(Trait.SUBSET) || topic == certain || time.chance(0.6))
-                .mapToObj(topic -> ModelSource.TOPICS.get(topic).name())
+                .mapToObj(topic -> source.topics.get(topic).name())
                 .toList();
         List<Verdict.Point> points = new ArrayList<>();
         for (Verdict verdict : new ModelSearch(
-                        journal.subList(0, Math.max(1, journal.size() - time.below(2))), replicas)
+                        source, journal.subList(0, Math.max(1, journal.size() - time.below(2))), replicas)
                 .find(topics)) {
             if (verdict instanceof Verdict.Blocked blocked) {
                 throw new NoRecoveryPoint(blocked.reason());

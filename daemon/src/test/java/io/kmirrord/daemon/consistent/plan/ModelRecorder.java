@@ -160,7 +160,7 @@ final class ModelRecorder {
                 && beforeStart.stream().allMatch(one -> one.completedAt < startedAt);
         Base base = baseDue
                 ? new Base(
-                        ModelSource.TOPICS,
+                        source.topics,
                         Arrays.asList(starts),
                         List.copyOf(pending.values()),
                         List.copyOf(offsets.values()),
@@ -181,8 +181,9 @@ final class ModelRecorder {
         }
     }
 
-    private static boolean isWritten(Round previous, Round round) {
+    private boolean isWritten(Round previous, Round round) {
         return previous.base() != null
+                || !previous.ends().equals(journal.get(journal.size() - 2).ends())
                 || hasRecords(previous)
                 || hasRecords(round)
                 || !round.ends().equals(previous.ends())
@@ -203,8 +204,8 @@ final class ModelRecorder {
                         || journal.get(first).atMs() >= time.now() - Scenario.WINDOW_MS)) {
             first--;
         }
-        List<Verdict> verdicts = new ModelSearch(journal, replicas)
-                .find(ModelSource.TOPICS.stream().map(Round.Topic::name).toList());
+        List<Verdict> verdicts = new ModelSearch(source, journal, replicas)
+                .find(source.topics.stream().map(Round.Topic::name).toList());
         hadPoint |= verdicts.stream().allMatch(Verdict.Point.class::isInstance);
         for (Verdict verdict : verdicts) {
             first = verdict instanceof Verdict.Point point
@@ -219,7 +220,7 @@ final class ModelRecorder {
             replica.limit = Math.max(
                     replica.limit,
                     Math.toIntExact(ModelSource.REPARTITIONS.contains(number) ? Math.min(floor, start) : floor));
-            if (ModelSource.CHANGELOGS.contains(number)) {
+            if (source.compacted.contains(number)) {
                 replica.log.compact(replica.present, replica.limit);
             }
         }

@@ -9,34 +9,36 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** One search in a modelled journal and destination. The offset of a round is its index. */
-record ModelSearch(List<Round> journal, List<ModelReplica> replicas) implements Logs {
-    private static final List<TopicPartition> PARTITIONS = History.partitions(ModelSource.TOPICS);
+record ModelSearch(ModelSource source, List<Round> journal, List<ModelReplica> replicas) implements Logs {
 
     List<Verdict> find(List<String> topics) {
         List<Span> spans = new ArrayList<>();
         Links links = new Links();
+        List<TopicPartition> partitions = History.partitions(source.topics);
         Round newest = journal.get(0);
         for (int at = 0; at < journal.size(); at++) {
             Round round = journal.get(at);
-            links.add(round, PARTITIONS, at);
+            links.add(round, partitions, at);
             if (round.base() == null) {
                 spans.get(spans.size() - 1).add(round, at + 1, 1);
             } else {
-                spans.add(new Span(new Round.EntryId("model", at), at, at + 1, 1, round, ModelSource.TOPICS));
+                spans.add(new Span(new Round.EntryId("model", at), at, at + 1, 1, round, source.topics));
                 newest = round;
             }
         }
         PointSearch.Rules rules = new PointSearch.Rules(
                 group -> true,
+                ModelSource.ORDER,
                 Scenario.WINDOW_MS,
                 journal.get(journal.size() - 1).atMs(),
+                (long) source.time.now(),
                 () -> false);
-        return new PointSearch(new Outline(spans, newest), ModelSource.TOPICS, links, this, rules)
-                .find(links.sets(topics, TopicNames.SAME));
+        return new PointSearch(new Outline(spans, newest), source.topics, links, this, rules)
+                .find(links.sets(topics, TopicNames.SAME, rules.order()));
     }
 
     private ModelReplica replica(TopicPartition partition) {
-        return replicas.get(PARTITIONS.indexOf(partition));
+        return replicas.get(History.partitions(source.topics).indexOf(partition));
     }
 
     @Override

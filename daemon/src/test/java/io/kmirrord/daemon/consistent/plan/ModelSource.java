@@ -5,6 +5,8 @@ import io.kmirrord.daemon.consistent.plan.Round.Offset;
 import io.kmirrord.daemon.consistent.plan.Round.Topic;
 import io.kmirrord.daemon.consistent.plan.Scenario.Trait;
 import io.kmirrord.daemon.consistent.plan.SourceLog.Kind;
+import io.kmirrord.statemachine.settings.OrderSetting;
+import io.kmirrord.statetopic.TopicOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -13,15 +15,21 @@ import java.util.stream.Stream;
 
 /** The brokers and applications of a modelled source cluster. */
 final class ModelSource {
-    static final List<Topic> TOPICS = Stream.of("in", "app-repartition", "app-changelog", "out", "transfers")
+    private static final List<Topic> TOPICS = Stream.of(
+                    "in", "app-repartition", "app-changelog", "out", "transfers", "schemas", "offsets")
             .map(name -> new Topic(name, new UUID(0, name.hashCode()), 1, 2))
             .toList();
     static final List<Integer> REPARTITIONS = List.of(2, 3);
-    static final List<Integer> CHANGELOGS = List.of(4, 5);
+    static final List<Integer> INPUTS = List.of(0, 1);
+    static final List<Integer> SCHEMAS = List.of(10, 11);
+    static final List<Integer> OFFSETS = List.of(12, 13);
+    static final TopicOrder ORDER = new TopicOrder(OrderSetting.parse("schemas>.*>offsets"));
     static final String PLAIN_GROUP = "plain";
 
     final Timeline time;
     final Scenario scenario;
+    final List<Topic> topics;
+    final List<Integer> compacted;
     final List<SourceLog> partitions;
     final List<SourceLog> offsetLogs;
     final List<SourceLog> transactionLogs;
@@ -34,9 +42,23 @@ final class ModelSource {
         this.time = time;
         this.scenario = scenario;
         double[] clocks = {0, time.between(0, scenario.clocksApartMs()), scenario.clocksApartMs()};
-        partitions = logs(2 * TOPICS.size(), clocks);
+        boolean ordered = scenario.has(Trait.ORDER);
+        topics = ordered ? TOPICS : TOPICS.subList(0, 5);
+        compacted = ordered ? List.of(4, 5, 10, 11, 12, 13) : List.of(4, 5);
+        partitions = logs(2 * topics.size(), clocks);
         offsetLogs = logs(2, clocks);
         transactionLogs = logs(3, clocks);
+        if (scenario.has(Trait.EXACTLY_ONCE_CONNECTOR)) {
+            tasks.add(new ModelTask(this, "connector", List.of(), List.of(8, 13)));
+            new ModelConnector(this, List.of(12)).poll();
+        } else if (ordered) {
+            new ModelConnector(this, OFFSETS).poll();
+        }
+        if (scenario.has(Trait.NO_TRANSACTIONS)) {
+            consumePlain(0);
+            time.after(time.between(0, 4_000), this::clean);
+            return;
+        }
         tasks.add(new ModelTask(this, "split-0", List.of(0), REPARTITIONS));
         producePlain(0);
         if (scenario.has(Trait.ELECTIONS)) {
@@ -88,6 +110,7 @@ final class ModelSource {
         transaction.committed = commit;
         transaction.decidedAt = time.now();
         log.append(Kind.PREPARE, transaction, List.of(), () -> {
+            transaction.acknowledgedAt = time.now();
             responded.run();
             transaction.logs.forEach(listed -> writeMarker(transaction, listed, written));
         });
@@ -116,10 +139,10 @@ final class ModelSource {
         time.after(time.between(1, scenario.has(Trait.SPARSE) ? 6_000 : 400), () -> consumePlain(partition));
     }
 
-    /** Compacts the changelogs, and purges the repartition topic up to what its consumers were told is committed. */
+    /** Compacts the compacted topics, and purges the repartition topic up to what its consumers were told is committed. */
     private void clean() {
         double delay = scenario.has(Trait.GAPS) ? 0 : 4_000;
-        for (int partition : CHANGELOGS) {
+        for (int partition : compacted) {
             SourceLog log = partitions.get(partition);
             int limit = log.lastStable();
             time.after(delay, () -> log.compact(log.present, limit));

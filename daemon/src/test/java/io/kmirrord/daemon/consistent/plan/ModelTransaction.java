@@ -29,6 +29,7 @@ final class ModelTransaction {
     final List<Read> reads = new ArrayList<>();
     boolean committed;
     double decidedAt = Double.MAX_VALUE;
+    double acknowledgedAt = Double.MAX_VALUE;
     double completedAt = Double.MAX_VALUE;
 
     ModelTransaction(int number, String task, Producer producer, double startedAt) {

@@ -16,6 +16,9 @@ import java.util.Set;
 
 /** Applies a failover to the modelled destination, without changing it, and compares the result with the ground truth. */
 final class Oracle {
+    static final String DATA_AHEAD = "data is ahead of its schema";
+    static final String OFFSETS_AHEAD = "offsets are ahead of their data";
+
     final List<String> violations = new ArrayList<>();
 
     private final ModelSource source;
@@ -37,6 +40,60 @@ final class Oracle {
         targets.forEach(this::apply);
         checkTransactions();
         targets.forEach(this::checkPartition);
+        checkOrder();
+    }
+
+    /** No record survives that was sent after a lost record of an earlier stage had been acknowledged. */
+    private void checkOrder() {
+        double[] firstLost = {Double.MAX_VALUE, Double.MAX_VALUE, Double.MAX_VALUE};
+        double[] lastKept = new double[firstLost.length];
+        surviving.forEach((partition, records) -> {
+            SourceLog log = source.partitions.get(partition);
+            for (int at = 0; at < log.highWatermark; at++) {
+                Entry entry = log.entries.get(at);
+                ModelTransaction one = entry.transaction();
+                if (entry.kind() != Kind.DATA || (one != null && !one.committed)) {
+                    continue;
+                }
+                int stage = one == null ? stage(partition) : stage(one);
+                if (records.get(at)) {
+                    lastKept[stage] = Math.max(lastKept[stage], entry.appendedAt());
+                } else {
+                    firstLost[stage] =
+                            Math.min(firstLost[stage], one == null ? log.acknowledgedAt.get(at) : one.acknowledgedAt);
+                }
+            }
+        });
+        require(lastKept[1] < firstLost[0], DATA_AHEAD, lastKept[1]);
+        require(lastKept[2] < Math.min(firstLost[0], firstLost[1]), OFFSETS_AHEAD, lastKept[2]);
+    }
+
+    private int stage(ModelTransaction transaction) {
+        return transaction.logs.stream()
+                .filter(log -> source.partitions.contains(log) && targets.containsKey(log.number))
+                .mapToInt(log -> stage(log.number))
+                .min()
+                .orElseThrow();
+    }
+
+    private static int stage(int partition) {
+        return ModelSource.SCHEMAS.contains(partition) ? 0 : ModelSource.OFFSETS.contains(partition) ? 2 : 1;
+    }
+
+    /** Returns the longest time between the first and the last entry that one of these partitions loses by truncation. */
+    long truncatedMs(List<Integer> partitions) {
+        double most = 0;
+        for (int partition : partitions) {
+            Target target = targets.get(partition);
+            if (target != null && target.end() < replicas.get(partition).end) {
+                List<Entry> entries = source.partitions.get(partition).entries;
+                most = Math.max(
+                        most,
+                        entries.get(replicas.get(partition).end - 1).appendedAt()
+                                - entries.get((int) target.end()).appendedAt());
+            }
+        }
+        return (long) most;
     }
 
     /** Returns by how long the oldest lost transaction precedes the first entry that any partition lacks. */
@@ -151,7 +208,7 @@ final class Oracle {
                 require(next < 0 || next >= replica.start, "unprocessed input is purged", partition);
             }
         }
-        if (ModelSource.CHANGELOGS.contains(partition)) {
+        if (source.compacted.contains(partition)) {
             BitSet keys = new BitSet();
             for (int at = records.length() - 1; at >= 0; at = records.previousSetBit(at - 1)) {
                 int key = replica.log.entries.get(at).key();

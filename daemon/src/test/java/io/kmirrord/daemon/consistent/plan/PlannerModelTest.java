@@ -4,10 +4,13 @@ package io.kmirrord.daemon.consistent.plan;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.BACK_TO_BACK;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.CUT;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.ELECTIONS;
+import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.EXACTLY_ONCE_CONNECTOR;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.FIXED_RATE;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.GAPS;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.LAG;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.METRONOME;
+import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.NO_TRANSACTIONS;
+import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.ORDER;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.PAUSE;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.SLOW_MARKERS;
 import static io.kmirrord.daemon.consistent.plan.Scenario.Trait.SPARSE;
@@ -23,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Fails over seeded histories of a model at random moments, and checks each plan against the ground truth. {@code
@@ -44,7 +48,11 @@ class PlannerModelTest {
                 new Scenario("mixed, subset", 0.5, 15, SUBSET),
                 new Scenario("version 1, clocks 20 ms, elections", 1, 20, ELECTIONS),
                 new Scenario("fixed rate, clocks 15 ms", 1, 15, METRONOME, FIXED_RATE),
-                new Scenario("metronome, clocks 15 ms", 1, 15, METRONOME));
+                new Scenario("metronome, clocks 15 ms", 1, 15, METRONOME),
+                new Scenario("order", 0.5, 15, ORDER, LAG),
+                new Scenario("order, no transactions", 0, 5, ORDER, NO_TRANSACTIONS, LAG),
+                new Scenario("order, exactly-once connector", 0.5, 15, ORDER, EXACTLY_ONCE_CONNECTOR),
+                new Scenario("order, sparse subset", 0.5, 15, ORDER, SPARSE, SUBSET));
     }
 
     static Stream<Scenario> degraded() {
@@ -60,7 +68,21 @@ class PlannerModelTest {
                 new Scenario("version 1, clocks 30 ms", 1, 30),
                 new Scenario("version 1, clocks 100 ms", 1, 100),
                 new Scenario("metronome, clocks 30 ms", 1, 30, METRONOME),
-                new Scenario("metronome, clocks 100 ms", 1, 100, METRONOME));
+                new Scenario("metronome, clocks 100 ms", 1, 100, METRONOME),
+                new Scenario(
+                        "order, all faults",
+                        0.5,
+                        20,
+                        ORDER,
+                        EXACTLY_ONCE_CONNECTOR,
+                        SLOW_MARKERS,
+                        PAUSE,
+                        GAPS,
+                        LAG,
+                        STUCK,
+                        SUBSET),
+                new Scenario("order, compaction", 0, 5, ORDER, NO_TRANSACTIONS, PAUSE, GAPS, LAG),
+                new Scenario("order, stuck recorder", 0, 5, ORDER, NO_TRANSACTIONS, STUCK));
     }
 
     @ParameterizedTest
@@ -88,7 +110,8 @@ class PlannerModelTest {
                 new Scenario("version 2, cut", 0, 5, CUT),
                 new Scenario("mixed, cut", 0.5, 15, CUT, LAG),
                 new Scenario("mixed, cut, stuck recorder", 0.5, 15, CUT, STUCK),
-                new Scenario("mixed, cut, sparse", 0.5, 15, CUT, SPARSE));
+                new Scenario("mixed, cut, sparse", 0.5, 15, CUT, SPARSE),
+                new Scenario("order, cut", 0.5, 15, ORDER, CUT, LAG));
     }
 
     @ParameterizedTest
@@ -112,6 +135,49 @@ class PlannerModelTest {
         }
 
         assertThat(wrong).isGreaterThan(5 * FAILOVERS / 2);
+    }
+
+    @Test
+    void theOracleFindsBothViolationsOfTheOrderInPlainFailovers() {
+        List<String> violations = new ArrayList<>();
+        for (List<Integer> lagging : List.of(ModelSource.SCHEMAS, ModelSource.INPUTS)) {
+            violations.add(connectorAfterCut(lagging.get(0), 2_000)
+                    .checkPlainFailover()
+                    .violations
+                    .get(0));
+        }
+
+        assertThat(violations.get(0)).startsWith(Oracle.DATA_AHEAD);
+        assertThat(violations.get(1)).startsWith(Oracle.OFFSETS_AHEAD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 12})
+    void aPartitionThatLagsForManyWindowsCostsOtherDataAtMostHalfAWindow(int partition) throws NoRecoveryPoint {
+        ModelMirror mirror = connectorAfterCut(partition, 5 * Scenario.WINDOW_MS);
+
+        Oracle oracle = mirror.check(mirror.plan());
+
+        assertThat(oracle.violations).isEmpty();
+        assertThat(oracle.truncatedMs(ModelSource.INPUTS)).isLessThan(Scenario.WINDOW_MS / 2 + 1_000);
+    }
+
+    @Test
+    void truncatingWhatAStuckJournalLacksNeedsAConfirmation() throws NoRecoveryPoint {
+        ModelMirror mirror = new ModelMirror(new Scenario("stuck", 0, 5, ORDER, NO_TRANSACTIONS, STUCK), FIRST_SEED);
+        mirror.time.runUntil(ModelMirror.DURATION_MS + 2 * Scenario.WINDOW_MS);
+
+        assertThat(mirror.plan())
+                .singleElement()
+                .satisfies(point -> assertThat(point.caveat().orElseThrow()).startsWith("the recording ends at"));
+    }
+
+    private static ModelMirror connectorAfterCut(int partition, double lagMs) {
+        ModelMirror mirror = new ModelMirror(new Scenario("cut", 0, 5, ORDER, NO_TRANSACTIONS), FIRST_SEED);
+        mirror.time.runUntil(5_000);
+        mirror.cut(partition);
+        mirror.time.runUntil(5_000 + lagMs);
+        return mirror;
     }
 
     private static Tally play(Scenario scenario) {

@@ -36,7 +36,13 @@ record Scenario(String name, double version1, int clocksApartMs, Set<Trait> trai
         /** The journal stops. */
         STUCK,
         /** Only some partitions fail over. */
-        SUBSET
+        SUBSET,
+        /** A {@link ModelConnector} feeds the input, and the mirror orders all topics between its schemas and offsets. */
+        ORDER,
+        /** With {@link #ORDER}: a second connector writes its records and offsets in transactions. */
+        EXACTLY_ONCE_CONNECTOR,
+        /** With {@link #ORDER}: only the connector runs. */
+        NO_TRANSACTIONS
     }
 
     Scenario(String name, double version1, int clocksApartMs, Trait... traits) {

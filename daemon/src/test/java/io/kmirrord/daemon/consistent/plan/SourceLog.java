@@ -35,6 +35,9 @@ final class SourceLog {
     /** The offsets that compaction has not removed. */
     final BitSet present = new BitSet();
 
+    /** By offset, the true time at which the high watermark passed it. */
+    final List<Double> acknowledgedAt = new ArrayList<>();
+
     int start;
     int highWatermark;
     /** Of the leader's clock from true time. */
@@ -62,6 +65,7 @@ final class SourceLog {
         time.after(time.chance(0.01) ? time.between(5, 80) : time.between(0.1, 3), () -> {
             for (; highWatermark <= offset; highWatermark++) {
                 Entry replicated = entries.get(highWatermark);
+                acknowledgedAt.add(time.now());
                 if (replicated.kind() != Kind.DATA) {
                     unstable.remove(replicated.transaction());
                 }
