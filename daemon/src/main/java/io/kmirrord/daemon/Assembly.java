@@ -89,6 +89,8 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
         List<String> problems = new ArrayList<>();
         sandbox.problem("data.dir", config.destination().dataDir()).ifPresent(problems::add);
         sandbox.problem("salvage.dir", config.destination().salvageDir()).ifPresent(problems::add);
+        NativeLibraries.place(System.getProperties(), config.destination().dataDir())
+                .ifPresent(problems::add);
         problems.forEach(LOG::warn);
         return problems;
     }

@@ -5,7 +5,7 @@ import io.kmirrord.daemon.replication.check.BatchCheck;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.statemachine.decision.FailureCode;
-import java.util.Optional;
+import io.kmirrord.statetopic.kafka.Problems;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -43,11 +43,11 @@ final class ContentChecks {
                             () -> BatchCheck.content(
                                     data.records(), settings.limits().unpackedBytes()),
                             settings.checks())
-                    .exceptionally(problem -> Optional.of("its records cannot be read: " + problem))
-                    .thenAccept(problem -> {
-                        CopyEvent next = problem.isEmpty()
-                                ? event
-                                : new CopyEvent.Unusable(event.attempt(), FailureCode.UNSAFE_BATCH, problem.get());
+                    .thenApply(problem -> problem.isEmpty()
+                            ? event
+                            : new CopyEvent.Unusable(event.attempt(), FailureCode.UNSAFE_BATCH, problem.get()))
+                    .exceptionally(problem -> failed(event.attempt(), Problems.unwrap(problem)))
+                    .thenAccept(next -> {
                         if (!queue.post(() -> outcome.accept(next))) {
                             data.close();
                         }
@@ -56,5 +56,11 @@ final class ContentChecks {
             // The mirror has ended.
             data.close();
         }
+    }
+
+    private static CopyEvent.Unusable failed(long attempt, Throwable problem) {
+        return problem instanceof IllegalStateException
+                ? new CopyEvent.Unusable(attempt, FailureCode.UNEXPECTED, String.valueOf(problem.getMessage()))
+                : new CopyEvent.Unusable(attempt, FailureCode.UNSAFE_BATCH, "its records cannot be read: " + problem);
     }
 }

@@ -108,16 +108,31 @@ public final class BatchCheck {
      *
      * @param mostBytes of memory that a broker may need for the records of one batch
      * @return what is wrong with the first bad one, with its offset; empty if all are good
+     * @throws IllegalStateException if a compression library cannot be loaded, which says nothing about the batch
      */
     public static Optional<String> content(ByteBuf records, long mostBytes) {
         for (BatchHeader header : RecordBatches.headers(records)) {
             try {
                 read(bytes(records, header), header, mostBytes);
             } catch (IOException | RuntimeException | LinkageError e) {
+                requireCodec(e);
                 return Optional.of("batch at offset " + header.baseOffset() + ": " + e.getMessage());
             }
         }
         return Optional.empty();
+    }
+
+    /** Kafka wraps the error of a library that does not load. */
+    private static void requireCodec(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof LinkageError) {
+                throw new IllegalStateException(
+                        "the daemon cannot load a compression library (" + cause
+                                + "); set -Djava.io.tmpdir in jvm.options to a writable directory without noexec,"
+                                + " and restart the daemon",
+                        failure);
+            }
+        }
     }
 
     private static ByteBuffer bytes(ByteBuf records, BatchHeader header) {
