@@ -158,6 +158,7 @@ final class SimBridge {
             return failure(FailureCode.REPLICAS_LAG, "isr " + cluster.isr + ", highest epoch cut " + highest);
         }
         saved(StockLog.truncate(log, offset));
+        cluster.power.flush(SimPower.Flush.TRUNCATION);
         cut();
         return null;
     }
@@ -224,7 +225,7 @@ final class SimBridge {
         if (log == null || !fenced(generation)) {
             return notFenced(generation);
         }
-        if (cluster.isr.size() < SimCluster.MIN_ISR) {
+        if (cluster.isr.size() < cluster.minIsr) {
             return failure(FailureCode.NOT_ENOUGH_REPLICAS, "isr " + cluster.isr);
         }
         cluster.token = 0;
@@ -241,7 +242,7 @@ final class SimBridge {
         if (log == null || !fenced(generation)) {
             return notFenced(generation);
         }
-        if (cluster.isr.size() < SimCluster.MIN_ISR) {
+        if (cluster.isr.size() < cluster.minIsr) {
             return failure(FailureCode.NOT_ENOUGH_REPLICAS, "isr " + cluster.isr);
         }
         append(log, Batch.Kind.MARK, -1);
@@ -253,7 +254,7 @@ final class SimBridge {
     boolean isReplicated() {
         long end = cluster.logs[cluster.leader].end();
         return options.trustingBridge()
-                || (cluster.isr.size() >= SimCluster.MIN_ISR
+                || (cluster.isr.size() >= cluster.minIsr
                         && cluster.barrier.isEmpty()
                         && cluster.isr.stream()
                                 .allMatch(broker -> broker == cluster.leader || cluster.fetched[broker] == end));

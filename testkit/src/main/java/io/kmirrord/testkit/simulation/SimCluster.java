@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** A cluster with one partition: its brokers, its metadata, its state topic. The bridge is {@link SimBridge}. */
 final class SimCluster {
     static final int BROKERS = 3;
-    static final int MIN_ISR = 2;
+
     /** replica.lag.time.max.ms */
     private static final long REPLICA_LAG_MS = 30_000;
 
@@ -45,6 +45,8 @@ final class SimCluster {
     private final LongSupplier clock;
 
     final TreeSet<Integer> isr = new TreeSet<>(List.of(0, 1, 2));
+    final SimPower power = new SimPower(this);
+    int minIsr = 2;
     int leader;
     int leaderEpoch;
     long highWatermark;
@@ -175,7 +177,7 @@ final class SimCluster {
             EpochStart end = from.endOffsetFor(to.lastEpoch());
             if (end.epoch() < 0) {
                 if (from.end() < to.end()) {
-                    to.truncate(from.end());
+                    to.truncateDurably(from.end());
                 }
                 return;
             }
@@ -184,7 +186,7 @@ final class SimCluster {
                 if (common < to.start()) {
                     to.restart(common);
                 } else {
-                    to.truncate(common);
+                    to.truncateDurably(common);
                 }
                 return;
             }
@@ -316,7 +318,7 @@ final class SimCluster {
         }
         long end = lost.get(0).offset;
         for (SimLog replica : logs) {
-            replica.truncate(end);
+            replica.truncateDurably(end);
         }
         restores++;
         highWatermark = Math.min(highWatermark, end);
@@ -367,7 +369,7 @@ final class SimCluster {
 
     void produce(Batch.Kind kind, int producer) {
         SimLog log = leaderLog();
-        if (log != null && isr.size() >= MIN_ISR) {
+        if (log != null && isr.size() >= minIsr) {
             log.append(new Batch(log.end(), leaderEpoch, kind, producer, name));
             advance();
         }

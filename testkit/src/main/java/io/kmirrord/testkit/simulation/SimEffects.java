@@ -91,6 +91,7 @@ final class SimEffects {
             daemon.fetcher = null;
             answer(daemon, new Event.FetcherStopped(id));
         } else if (effect instanceof Effect.AwaitHighWatermark) {
+            cluster.power.flush(SimPower.Flush.POSITION);
             await(daemon, bridge.highWatermark() == leaderEnd(cluster), mirroredEnd(id, cluster));
         } else if (effect instanceof Effect.AbortOpen) {
             appendAndAwait(daemon, bridge, true);
@@ -321,6 +322,7 @@ final class SimEffects {
         SimLog log = cluster.logs[cluster.leader];
         Event event = abort ? new Event.OpenAborted(id) : new Event.MarkPut(id, log.end() - 1);
         if (bridge.highWatermark() == log.end()) {
+            cluster.power.flush(SimPower.Flush.MARKERS);
             done(daemon, event);
         } else if (++daemon.tries > TRIES) {
             fail(daemon, new Failure(FailureCode.NOT_ENOUGH_REPLICAS, "timeout"));
@@ -335,6 +337,7 @@ final class SimEffects {
         simulation.groups().beforeOpening(cluster, effect.id().generation());
         Failure refused = bridge.putFence(effect.id().generation(), FencePhase.STOPPED, false, -1);
         if (refused == null && !wasOpen) {
+            cluster.power.flush(SimPower.Flush.OPENING);
             Invariants.opened(cluster, effect.id().generation(), options.unmarked());
             SimLog log = cluster.leaderLog();
             if (log != null) {

@@ -43,7 +43,11 @@ public record SimEvent(Kind kind, int a, int b) {
         GROUP_CLIENT(0),
         GROUP_SYNC(0),
         /** A cluster is restored from a snapshot; see {@link #withRestores}. */
-        RESTORE(0);
+        RESTORE(0),
+        /** A broker dies and loses what it has not flushed; see {@link #withPowerLosses}. */
+        POWER_FAILS(0),
+        /** The kernel flushes the replicas of a cluster. */
+        WRITE_BACK(0);
 
         private final int weight;
 
@@ -59,6 +63,7 @@ public record SimEvent(Kind kind, int a, int b) {
     private static final int OWNERS = 4;
     private static final int GROUP_EVERY = 16;
     private static final int RESTORES = 8;
+    private static final int POWER_LOSSES = 8;
 
     private static List<Kind> draw() {
         List<Kind> kinds = new ArrayList<>();
@@ -107,6 +112,23 @@ public record SimEvent(Kind kind, int a, int b) {
                 events.add(at, new SimEvent(Kind.PRODUCE, cluster, 1));
             }
             events.add(at, new SimEvent(Kind.RESTORE, cluster, random.nextInt(1 << 20)));
+        }
+        return events;
+    }
+
+    /** Returns the history of a seed with some power losses, after each of which the broker restarts. */
+    public static List<SimEvent> withPowerLosses(long seed, int length) {
+        List<SimEvent> events = history(seed, length);
+        Random random = new Random(seed + length);
+        for (int loss = 0; loss < POWER_LOSSES; loss++) {
+            int cluster = random.nextInt(2);
+            int broker = random.nextInt(SimCluster.BROKERS);
+            events.add(random.nextInt(events.size()), new SimEvent(Kind.WRITE_BACK, cluster, 0));
+            events.addAll(
+                    random.nextInt(events.size()),
+                    List.of(
+                            new SimEvent(Kind.POWER_FAILS, cluster, broker),
+                            new SimEvent(Kind.BROKER_RETURNS, cluster, broker)));
         }
         return events;
     }

@@ -30,6 +30,8 @@ final class SimFaults {
             case DAEMON_WAKES -> daemon.asleep = false;
             case BROKER_DIES -> cluster.kill(broker);
             case BROKER_RETURNS -> cluster.restart(broker);
+            case POWER_FAILS -> cluster.power.fail(broker);
+            case WRITE_BACK -> cluster.power.writeBack();
             case LOG_DIR_FAILS -> cluster.loseLogDir(broker);
             case CLOCK_STEPS -> daemon.clockAheadMs = (event.b() % 7 - 3) * CLOCK_STEP_MS;
             case ISR_SHRINKS -> cluster.shrink(broker);

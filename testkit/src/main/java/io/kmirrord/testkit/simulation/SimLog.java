@@ -22,6 +22,28 @@ final class SimLog {
     /** Newest epoch of a log that retention emptied: its entry stays, at the log start. */
     private @Nullable EpochStart expired;
 
+    /** What a power loss leaves; null until the first flush. */
+    private @Nullable SimLog flushed;
+
+    void flush() {
+        flushed = new SimLog();
+        flushed.copy(this);
+    }
+
+    /** Undoes the appends and truncations since the last flush. */
+    void losePower() {
+        copy(flushed == null ? new SimLog() : flushed);
+    }
+
+    private void copy(SimLog other) {
+        batches.clear();
+        batches.addAll(other.batches);
+        start = other.start;
+        end = other.end;
+        expired = other.expired;
+        leading = null;
+    }
+
     long start() {
         return start;
     }
@@ -73,11 +95,18 @@ final class SimLog {
         return copy;
     }
 
+    /** A follower's truncation is durable, because Kafka flushes a checkpoint after it. */
+    void truncateDurably(long offset) {
+        truncate(offset);
+        flush();
+    }
+
     /** As a replica is that lags: it ends behind a batch, never inside a gap. */
     void lack(int offsets) {
         if (!truncate(end - offsets).isEmpty()) {
             end = batches.isEmpty() ? start : batches.get(batches.size() - 1).offset + 1;
         }
+        flush();
     }
 
     List<Batch> restart(long offset) {
@@ -87,6 +116,7 @@ final class SimLog {
         end = offset;
         leading = null;
         expired = null;
+        flush();
         return removed;
     }
 

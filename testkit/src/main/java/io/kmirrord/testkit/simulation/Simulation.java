@@ -114,7 +114,7 @@ public final class Simulation {
             if (cluster.open()
                     && (cluster == a || cluster.fence != null)
                     && cluster.leader >= 0
-                    && cluster.isr.size() >= SimCluster.MIN_ISR) {
+                    && cluster.isr.size() >= cluster.minIsr) {
                 int producer = ++producers;
                 cluster.clientTransactions.add(producer);
                 cluster.produce(Batch.Kind.TRANSACTIONAL, producer);
@@ -122,7 +122,7 @@ public final class Simulation {
             return;
         }
         int producer = cluster.clientTransactions.iterator().next();
-        if (cluster.leader < 0 || cluster.isr.size() < SimCluster.MIN_ISR) {
+        if (cluster.leader < 0 || cluster.isr.size() < cluster.minIsr) {
             return;
         }
         cluster.clientTransactions.remove(producer);
