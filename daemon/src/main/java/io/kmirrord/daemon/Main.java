@@ -27,7 +27,7 @@ public final class Main {
     private static final long CLOSE_MS = 8_000;
     private static final String HELP = """
             Usage: kmirrord FILE
-                   kmirrord --failover MIRROR [--topics PATTERNS] [--yes] FILE
+                   kmirrord --failover MIRROR [--topics PATTERNS] [--offset-gap N] [--yes] FILE
                    kmirrord --help | --version
 
             Runs the mirroring daemon for the Kafka broker on this host until it receives SIGTERM.
@@ -38,6 +38,8 @@ public final class Main {
               --failover      Fail over without the state topic: make the mirror's partitions that
                               this broker leads writable, and exit. Run it on every broker host.
               --topics        Comma-separated topic names or RE2 patterns; default all.
+              --offset-gap    Offsets to leave unused in each partition; default 0. This command
+                              cannot read the mirror's failover.offset.gap.
               --yes           Confirm the failover. Without it, fenced partitions are only listed.
               -h, --help      Print this help and exit.
               -V, --version   Print the version and the commit, and exit.

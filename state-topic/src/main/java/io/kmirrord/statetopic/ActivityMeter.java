@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
+import io.kmirrord.statemachine.OffsetGaps;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,17 @@ public final class ActivityMeter {
 
     /** Returns the activity up to this report. */
     public Activity add(PartitionProgress report) {
+        return add(report, OffsetGaps.NONE);
+    }
+
+    /** The same for a log with unused offsets, which do not count as records. */
+    public Activity add(PartitionProgress report, OffsetGaps unused) {
         Sample now = new Sample(
-                report.atMs(), report.leaderEpoch(), report.sourceEnd(), report.localEnd(), report.bytesAppended());
+                report.atMs(),
+                report.leaderEpoch(),
+                unused.without(report.sourceEnd()),
+                unused.without(report.localEnd()),
+                report.bytesAppended());
         long sinceMs = now.atMs() - Activity.WINDOW_MS;
         if (now.sourceEnd() < 0 || now.localEnd() < 0) {
             window.clear();

@@ -50,7 +50,8 @@ public record Core(
         Memory fresh = Memory.beginning(lastStop.isKnown() ? remembered : null)
                 .withChosenStart(memory.chosenStart())
                 .withReversedStart(memory.reversedStart())
-                .withAnchor(memory.anchor());
+                .withAnchor(memory.anchor())
+                .withOffsetGaps(memory.offsetGaps().withOwn(0));
         boolean leftOpen = lastStop.stopEpoch() < 0 && memory.touch() != Touch.UNTOUCHED;
         return new Core(
                 partition,
@@ -94,6 +95,11 @@ public record Core(
                 && desired.rewind() == null
                 && memory.touch() == Touch.MIRRORED
                 && memory.cuts().rewind() == null;
+    }
+
+    /** Returns the offset gap that this generation's stop is to leave; 0 for none. */
+    long offsetGap() {
+        return desired.generation() == generation && desired.state() == Desired.STOPPED ? desired.offsetGap() : 0;
     }
 
     /** Returns whether a stop may open the partition. */

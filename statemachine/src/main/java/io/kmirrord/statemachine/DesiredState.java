@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param chosenStarts by partition, the first offset that the operator wants to have; a partition that is not in it is copied
  *     whole
  * @param rewind of a consistent failover; null for a plain stop, and ignored in every state but STOPPED
+ * @param offsetGap offsets that the stop leaves unused; 0 for none
  */
 public record DesiredState(
         long generation,
@@ -26,7 +27,22 @@ public record DesiredState(
         boolean confirmCut,
         Map<Integer, Long> seenEnds,
         Map<Integer, Long> chosenStarts,
-        @Nullable Rewind rewind) {
+        @Nullable Rewind rewind,
+        long offsetGap) {
+
+    /** Creates a desired state without an offset gap. */
+    public DesiredState(
+            long generation,
+            int revision,
+            Desired state,
+            boolean overwriteLocal,
+            boolean confirmCut,
+            Map<Integer, Long> seenEnds,
+            Map<Integer, Long> chosenStarts,
+            @Nullable Rewind rewind) {
+        this(generation, revision, state, overwriteLocal, confirmCut, seenEnds, chosenStarts, rewind, 0);
+    }
+
     /** Creates a desired state without a rewind. */
     public DesiredState(
             long generation,

@@ -140,10 +140,11 @@ public sealed interface Effect {
      * The mark, acknowledged when HW is above it. Answer: {@link Event.MarkPut}, with LMO - 1 if the mark was omitted.
      *
      * @param lmo the mark may be omitted if every in-sync replica ends at this offset (decision 0015); 0 if it must be written
+     * @param gap unless the mark is omitted, a second one follows this many offsets later (decision 0016); 0 for none
      */
-    record PutMark(EffectId id, long lmo) implements Effect {}
+    record PutMark(EffectId id, long lmo, long gap) implements Effect {}
 
-    /** Checks whether an open partition has a mark. Answer: {@link Event.MarkPut}, with LMO - 1 if it has none, else with -1. */
+    /** Checks whether an open partition has a mark. Answer: {@link Event.MarkPut}, with LMO - 1 if it has none, and -1 if it has no gap. */
     record FindMark(EffectId id, long lmo) implements Effect {}
 
     /** Phase STOPPED of the partition in the fence. Answer: {@link Event.PartitionOpened}. */

@@ -109,7 +109,7 @@ public sealed interface Event {
      *
      * @param bytes that it removes
      * @param nextEpoch epoch of the first source batch at or above the cut; without one, the source leader epoch
-     * @param ownRecords control records of stops among what it removes
+     * @param ownRecords control records and offset gaps of stops among what it removes
      * @param reopensTransaction it removes the marker of a transaction that may have started below it
      */
     record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, boolean reopensTransaction)
@@ -200,7 +200,12 @@ public sealed interface Event {
         }
     }
 
-    record MarkPut(EffectId id, long offset) implements Result {
+    /** The offset of a stop's last mark, and the offset gap before it. */
+    record MarkPut(EffectId id, long offset, long gap) implements Result {
+        public MarkPut(EffectId id, long offset) {
+            this(id, offset, 0);
+        }
+
         @Override
         public <R> R accept(EventHandler<R> handler) {
             return handler.markPut(this);

@@ -23,10 +23,10 @@ public record Gaps(int count, long offsets, long from, long to) {
     }
 
     /** Adds a gap, or lets the last one grow. */
-    Gaps with(long begin, long end) {
+    Gaps with(long begin, long end, OffsetGaps unused) {
         return isLast(begin)
-                ? new Gaps(count, offsets + end - to, from, end)
-                : new Gaps(count + 1, offsets + end - begin, begin, end);
+                ? new Gaps(count, offsets + unused.without(end) - unused.without(to), from, end)
+                : new Gaps(count + 1, offsets + unused.without(end) - unused.without(begin), begin, end);
     }
 
     /** Returns the position of a copy that ends at an offset. If a gap begins there, it is the end of the gap. */

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     A difference of the log start offsets below it is no deletion that the mirror has to follow, and no loss
  * @param highestSourceEpoch the highest SLE under which this generation could replicate, -1 if not known. A restore can lower the
  *     SLE, and batches up to this epoch are still no foreign writes (hazards.md#restored-source)
+ * @param offsetGaps unused offsets of the source, and of this stop
  */
 public record Memory(
         Touch touch,
@@ -51,7 +52,8 @@ public record Memory(
         long firstOffset,
         Anchor anchor,
         long reversedStart,
-        int highestSourceEpoch) {
+        int highestSourceEpoch,
+        OffsetGaps offsetGaps) {
 
     /** Instead of a time: keys were deleted at the source that may live on in this copy, which has to begin anew. */
     static final long BEGINS_ANEW = -1;
@@ -78,7 +80,8 @@ public record Memory(
                 0,
                 Anchor.NONE,
                 0,
-                -1);
+                -1,
+                OffsetGaps.NONE);
     }
 
     /** See {@link Recorded#mirroredBelowEpoch}; {@code stopEpoch} is that of this generation. */
@@ -150,7 +153,7 @@ public record Memory(
     }
 
     public Memory withGap(long from, long to) {
-        return with(copy -> copy.gaps = gaps.with(from, to));
+        return with(copy -> copy.gaps = gaps.with(from, to, offsetGaps));
     }
 
     public Memory withFailedRevision(int revision) {
@@ -183,6 +186,10 @@ public record Memory(
                 : this;
     }
 
+    public Memory withOffsetGaps(OffsetGaps unused) {
+        return with(copy -> copy.offsetGaps = unused);
+    }
+
     Memory withAnchor(Anchor now) {
         return with(copy -> copy.anchor = now);
     }
@@ -207,7 +214,8 @@ public record Memory(
                 copy.firstOffset,
                 copy.anchor,
                 copy.reversedStart,
-                copy.highestSourceEpoch);
+                copy.highestSourceEpoch,
+                copy.offsetGaps);
     }
 
     /** The components that change within a generation, as they are before a change. */
@@ -228,5 +236,6 @@ public record Memory(
         private Anchor anchor = Memory.this.anchor;
         private long reversedStart = Memory.this.reversedStart;
         private int highestSourceEpoch = Memory.this.highestSourceEpoch;
+        private OffsetGaps offsetGaps = Memory.this.offsetGaps;
     }
 }

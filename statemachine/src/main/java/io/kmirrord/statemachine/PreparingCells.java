@@ -30,7 +30,9 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
         }
         Core core = state.core();
         Memory memory = event.position() instanceof SourcePosition.Known known
-                ? core.memory().withChosenStart(Math.max(core.memory().chosenStart(), known.chosenStart()))
+                ? core.memory()
+                        .withChosenStart(Math.max(core.memory().chosenStart(), known.chosenStart()))
+                        .withOffsetGaps(known.offsetGaps())
                 : core.memory();
         Base base = new Base(
                 event.position(),

@@ -18,12 +18,20 @@ public sealed interface SourcePosition {
      * @param chosenStart where an operator let its copy begin, 0 if it is whole: we may hold records from before that
      * @param mirroredBelowEpoch see {@link Recorded#mirroredBelowEpoch}
      * @param unfollowedBelow below this offset it may have kept records that we had deleted before its stop
+     * @param offsetGaps in its log
      */
-    record Known(int lme, long lmo, long contactMs, long chosenStart, int mirroredBelowEpoch, long unfollowedBelow)
+    record Known(
+            int lme,
+            long lmo,
+            long contactMs,
+            long chosenStart,
+            int mirroredBelowEpoch,
+            long unfollowedBelow,
+            OffsetGaps offsetGaps)
             implements SourcePosition {
         /** Creates the position of a copy that is whole. */
         public Known(int lme, long lmo, long contactMs) {
-            this(lme, lmo, contactMs, 0, -1, 0);
+            this(lme, lmo, contactMs, 0, -1, 0, OffsetGaps.NONE);
         }
     }
 

@@ -20,11 +20,13 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
 
     private Step act(PartitionState.Stopping taken) {
         Rewind.Target target = taken.core().target();
-        boolean affected = target == null
-                ? state.step().rewinds()
-                : state.step() != StoppingStep.OPENING && state.step() != StoppingStep.FINDING_MARK;
+        boolean fenced = state.step() != StoppingStep.OPENING && state.step() != StoppingStep.FINDING_MARK;
+        boolean affected = target == null ? state.step().rewinds() : fenced;
         if (affected && !Objects.equals(target, state.core().target())) {
             return Entry.stopping(taken, now, "the target of the stop changed");
+        }
+        if (fenced && taken.core().offsetGap() > state.core().offsetGap()) {
+            return Entry.stopping(taken, now, "the offset gap was raised");
         }
         return state.step() == StoppingStep.AWAITING_OPEN && taken.core().mayOpen()
                 ? StoppingSteps.opening(taken, state.mark(), now)
@@ -96,12 +98,15 @@ record StoppingCells(PartitionState.Stopping state, Now now) implements LedCells
 
     @Override
     public Step markPut(Event.MarkPut event) {
+        Memory memory = state.core().memory();
+        PartitionState.Stopping marked = state.with(state.core()
+                .withMemory(memory.withOffsetGaps(memory.offsetGaps().withOwn(event.gap()))));
         Position position = state.position();
         if (state.step() == StoppingStep.FINDING_MARK && position != null) {
-            return Entry.stopped(state.withMark(event.offset()), position, now, "open");
+            return Entry.stopped(marked.withMark(event.offset()), position, now, "open");
         }
         return state.step() == StoppingStep.MARKING
-                ? StoppingSteps.opening(state, event.offset(), now)
+                ? StoppingSteps.opening(marked, event.offset(), now)
                 : Step.reject(state, event);
     }
 

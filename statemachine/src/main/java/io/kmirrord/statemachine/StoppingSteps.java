@@ -68,9 +68,10 @@ final class StoppingSteps {
         Rewind.Target target = state.core().target();
         List<Long> commits = target == null ? List.of() : target.commits();
         // A rewind can wait for a long time, in which a replica without the markers may have become the leader.
-        // Each leader decides on an omitted mark again.
+        // Each leader decides on an omitted mark again, and checks the gap, which an older daemon does not leave.
         boolean marked = state.mark() >= Math.max(0, position.lmo())
                 && target == null
+                && state.core().offsetGap() <= 0
                 && state.core().memory().cuts().rewind() == null;
         if (ownTransactions || marked) {
             return opening(state, state.mark(), now);
@@ -86,7 +87,11 @@ final class StoppingSteps {
         Position position = state.position();
         long lmo =
                 position != null && state.core().memory().touch() == Touch.MIRRORED ? Math.max(0, position.lmo()) : 0;
-        return next(state, StoppingStep.MARKING, "no transaction is open", id -> new Effect.PutMark(id, lmo));
+        return next(
+                state,
+                StoppingStep.MARKING,
+                "no transaction is open",
+                id -> new Effect.PutMark(id, lmo, state.core().offsetGap()));
     }
 
     /** Ends the stop of an open partition. A record without a mark's offset claims a mark at LMO, so that is checked first. */

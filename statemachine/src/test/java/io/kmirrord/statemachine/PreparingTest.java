@@ -118,7 +118,7 @@ final class PreparingTest {
 
     @Test
     void aFailbackKnowsWhereTheCopyOverThereBegan() {
-        Walk walk = new Walk().lead(3, START).position(new SourcePosition.Known(2, 6, 0, 4, -1, 0), E);
+        Walk walk = new Walk().lead(3, START).position(new SourcePosition.Known(2, 6, 0, 4, -1, 0, OffsetGaps.NONE), E);
         assertThat(walk.led().core().memory().chosenStart()).isEqualTo(4);
         assertThat(walk.led().core().reborn(Position.NOTHING).memory().chosenStart())
                 .as("whatever the source knows of it later")

@@ -12,7 +12,7 @@ final class UnmarkedStopTest {
 
     private static Walk opening() {
         Walk walk = Walk.stopping().stopAt(60).lead(E, STOP).stopAt(60).result(Event.OpenAborted::new);
-        assertThat(walk.last().effects()).containsExactly(new Effect.PutMark(walk.id(), 60));
+        assertThat(walk.last().effects()).containsExactly(new Effect.PutMark(walk.id(), 60, 0));
         return walk.result(id -> new Event.MarkPut(id, 59));
     }
 

@@ -92,6 +92,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
                     topic.desired().confirmCut(),
                     topic.desired().seenEnds(),
                     verb.stops() ? null : ConsistentPlan.rewind(topic),
+                    topic.desired().offsetGap(),
                     stamp));
             goals.add(Goal.fresh(topic.topic(), generation, desired, facts.statesOf(topic.topicId())));
         }
@@ -202,6 +203,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
             boolean confirmCut,
             Map<Integer, Long> seenEnds,
             @Nullable Rewind rewind,
+            long offsetGap,
             Stamp stamp) {
         return new StateRecord(
                 new RecordKey.MirrorTopic(
@@ -218,6 +220,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
                         seenEnds,
                         topic.desired().chosenStarts(),
                         stamp.nowMs(),
-                        rewind));
+                        rewind,
+                        offsetGap));
     }
 }

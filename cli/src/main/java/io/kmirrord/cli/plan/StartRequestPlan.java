@@ -82,6 +82,7 @@ public record StartRequestPlan(
                     // A partition that FAILED over its cut is read-only: what it named is all there is.
                     Map.of(),
                     ConsistentPlan.rewind(desired),
+                    desired.desired().offsetGap(),
                     stamp));
             goals.add(Goal.fresh(
                     desired.topic(), desired.generation(), desired.state(), facts.statesOf(desired.topicId())));

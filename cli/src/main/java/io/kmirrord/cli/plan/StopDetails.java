@@ -108,7 +108,9 @@ public record StopDetails(
     /** Between LMO and the mark lie the ABORT markers, one offset each: nobody else appends until the partition is open. */
     private static long aborted(Recorded state) {
         var position = state.position();
-        return state.mark() < 0 || position == null || !position.isKnown() ? 0 : state.mark() - position.lmo();
+        return state.mark() < 0 || position == null || !position.isKnown()
+                ? 0
+                : state.mark() - state.memory().offsetGaps().own() - position.lmo();
     }
 
     /** Some of the markers of a consistent failover are COMMIT markers. */

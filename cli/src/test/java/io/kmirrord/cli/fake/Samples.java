@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Memory;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
@@ -123,7 +124,8 @@ public final class Samples {
                 0,
                 Anchor.NONE,
                 0,
-                -1);
+                -1,
+                OffsetGaps.NONE);
         return record(mirror, topic, partition, recorded(StateName.MIRRORING, generation, 30, memory, null, 0, -1));
     }
 

@@ -8,9 +8,11 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.DesiredState;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.codec.RecordSize;
+import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -67,6 +69,11 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
      * @throws NoAnswerException if the destination fails; the step can be repeated
      */
     Progress advance(Scope scope) {
+        return advance(scope, ScopedFailover.SAME_GAP);
+    }
+
+    /** The same for a request, which can set the offset gap. The desired states keep it for a successor. */
+    Progress advance(Scope scope, long requestedGap) {
         List<DesiredTopic> unstopped = new ArrayList<>();
         List<DesiredTopic> following = new ArrayList<>();
         List<String> lost = new ArrayList<>();
@@ -82,17 +89,27 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
                 lost.add(name);
             }
         });
+        long gap = requestedGap != ScopedFailover.SAME_GAP
+                ? requestedGap
+                : following.stream()
+                        .mapToLong(topic -> topic.desired().offsetGap())
+                        .max()
+                        .orElse(0);
         if (!unstopped.isEmpty()) {
             if (following.isEmpty() && state.nowMs() > decision.expiresMs()) {
                 return new Expired();
             }
-            state.write(records(unstopped, rewind -> rewind));
+            state.write(records(unstopped, gap, rewind -> rewind));
             return new Waiting("the partitions are being truncated");
         }
         List<DesiredTopic> waiting =
                 following.stream().filter(Failover::isWaiting).toList();
         if (waiting.isEmpty()) {
             return lost.isEmpty() ? new Done() : new Abandoned(lost);
+        }
+        if (waiting.stream().anyMatch(topic -> topic.desired().offsetGap() != gap)) {
+            state.write(records(waiting, gap, rewind -> rewind));
+            return new Waiting("the offset gap is being changed");
         }
         // Once a topic is open, applications may have moved the offsets, which were set before.
         if (waiting.size() == following.size()) {
@@ -102,7 +119,7 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
             }
         }
         // An abandoned failover opens without its rewinds, so that no later command takes it for a consistent one.
-        state.write(records(waiting, rewind -> lost.isEmpty() ? rewind.opened() : null));
+        state.write(records(waiting, gap, rewind -> lost.isEmpty() ? rewind.opened() : null));
         // The next step reads it back: a concurrent revision can win over this one.
         return new Waiting("the partitions are opening");
     }
@@ -141,13 +158,15 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
     /** Returns a topic whose desired state would exceed the size of a record, which must be known before any topic stops. */
     Optional<String> oversized(List<DesiredTopic> topics) {
         return topics.stream()
-                .filter(topic ->
-                        RecordSize.of(records(List.of(topic), rewind -> rewind).get(0)) > RecordSize.MAX_BYTES)
+                .filter(topic -> RecordSize.of(records(List.of(topic), OffsetGaps.MAX, rewind -> rewind)
+                                .get(0))
+                        > RecordSize.MAX_BYTES)
                 .map(DesiredTopic::topic)
                 .findFirst();
     }
 
-    private List<StateRecord> records(List<DesiredTopic> topics, Function<Rewind, @Nullable Rewind> stored) {
+    private List<StateRecord> records(
+            List<DesiredTopic> topics, long offsetGap, Function<Rewind, @Nullable Rewind> stored) {
         String operation = UUID.randomUUID().toString();
         List<StateRecord> records = new ArrayList<>();
         for (DesiredTopic topic : topics) {
@@ -163,7 +182,8 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
                             before.seenEnds(),
                             before.chosenStarts(),
                             topic.state() == Desired.STOPPED ? topic.atMs() : state.nowMs(),
-                            stored.apply(rewind(topic)))));
+                            stored.apply(rewind(topic)),
+                            offsetGap)));
         }
         return records;
     }

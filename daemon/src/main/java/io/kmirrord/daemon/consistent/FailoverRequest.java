@@ -99,7 +99,7 @@ final class FailoverRequest {
         }
         failover = present;
         // Planning takes time, in which a plain failover may have stopped the topics.
-        Failover.Progress progress = present.advance(supervisor.scope().orElse(scope));
+        Failover.Progress progress = present.advance(supervisor.scope().orElse(scope), request.offsetGap());
         if (progress instanceof Failover.Waiting waiting) {
             return Optional.of(waiting.reason());
         }

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.partition;
 
 import io.kmirrord.daemon.replication.CopyPhase;
 import io.kmirrord.daemon.replication.Progress;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
@@ -74,7 +75,11 @@ public record ActorStatus(
 
     /** Offsets that the source was ahead when it last answered, -1 if not known, or if the copy is final. */
     public long lag() {
-        Quantity lag = Loss.lag(source(sourceConfirmedMs), localEnd());
+        Quantity lag = Loss.lag(source(sourceConfirmedMs), localEnd(), offsetGaps());
         return lag instanceof Quantity.Unknown || state.name() == StateName.STOPPED ? -1 : lag.lowerBound();
+    }
+
+    public OffsetGaps offsetGaps() {
+        return state instanceof PartitionState.Led led ? led.core().memory().offsetGaps() : OffsetGaps.NONE;
     }
 }

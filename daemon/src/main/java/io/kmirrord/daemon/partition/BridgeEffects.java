@@ -7,6 +7,7 @@ import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
+import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
@@ -36,10 +37,10 @@ final class BridgeEffects {
 
     private static final int LAST_BATCH_BYTES = 1 << 20;
 
-    /** A log of more offsets than this holds records: stops leave few control batches, of 78 bytes at most. */
+    /** A log of more batches than this holds records: stops leave few control batches, of 78 bytes at most. */
     private static final int MOST_CONTROL_BATCHES = 500;
 
-    private static final int CONTROL_BATCHES_BYTES = 1 << 16;
+    private static final int CONTROL_BATCHES_BYTES = 1 << 12;
 
     private final BridgeClient bridge;
 
@@ -83,11 +84,22 @@ final class BridgeEffects {
 
     private CompletableFuture<Boolean> controlOnly(MirrorPartition partition, Response.PartitionDescription log) {
         long offsets = log.logEndOffset() - log.logStartOffset();
-        return offsets == 0 || offsets > MOST_CONTROL_BATCHES
+        boolean mayHaveGap = log.epochs().stream().anyMatch(entry -> entry.epoch() >= EpochBlocks.BLOCK);
+        return offsets == 0 || (offsets > MOST_CONTROL_BATCHES && !mayHaveGap)
                 ? CompletableFuture.completedFuture(false)
-                : readIfLocal(partition, log.logStartOffset(), CONTROL_BATCHES_BYTES)
-                        .thenApply(records -> isControlUpTo(
-                                log.logEndOffset(), RecordBatches.headers(Unpooled.wrappedBuffer(records.records()))));
+                : controlOnly(partition, log.logStartOffset(), log.logEndOffset(), MOST_CONTROL_BATCHES);
+    }
+
+    /** A read ends with its segment, and each offset gap can start a new one. */
+    private CompletableFuture<Boolean> controlOnly(MirrorPartition partition, long from, long end, int mostBatches) {
+        return readIfLocal(partition, from, CONTROL_BATCHES_BYTES).thenCompose(records -> {
+            List<BatchHeader> batches = RecordBatches.headers(Unpooled.wrappedBuffer(records.records()));
+            boolean all = isControlUpTo(end, batches);
+            return all || batches.size() >= mostBatches || !isControlUpTo(from, batches)
+                    ? CompletableFuture.completedFuture(all)
+                    : controlOnly(
+                            partition, batches.get(batches.size() - 1).nextOffset(), end, mostBatches - batches.size());
+        });
     }
 
     /** Returns whether batches reach the end of the log, and all are control batches. */
@@ -195,6 +207,22 @@ final class BridgeEffects {
                         Response.Aborted.class)
                 .thenCompose(aborted -> await(partition, id, aborted.logEndOffset()))
                 .thenApply(awaited -> new Event.OpenAborted(id));
+    }
+
+    /** Writes the two marks of an offset gap. With an older bridge it fails, and the partition stays fenced. */
+    CompletableFuture<Event> putGap(MirrorPartition partition, EffectId id, long gap) {
+        Request request = new Request.MarkGap(partition.ref(id), partition.bridgeId(), id.leaderEpoch(), gap);
+        return bridge.send(request, Response.Marks.class)
+                .exceptionallyCompose(problem -> CompletableFuture.failedFuture(
+                        Problems.unwrap(problem) instanceof BridgeException rejected
+                                        && Frames.isUnknown(request, rejected)
+                                ? new EffectFailure(
+                                        FailureCode.BRIDGE_REFUSED,
+                                        "an offset gap of " + gap
+                                                + " needs storage bridge 0.4.0 or later; upgrade it, or repeat the failover with --offset-gap 0")
+                                : problem))
+                .thenCompose(marks -> await(partition, id, marks.last() + 1)
+                        .thenApply(awaited -> new Event.MarkPut(id, marks.last(), marks.gap())));
     }
 
     CompletableFuture<Event> putMark(MirrorPartition partition, EffectId id) {

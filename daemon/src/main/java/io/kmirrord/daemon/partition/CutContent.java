@@ -16,6 +16,10 @@ final class CutContent {
     private int markerBlock = -1;
     private boolean reopensTransaction;
 
+    private long unused;
+    /** The offset after the last batch if that was a mark, else -1. */
+    private long afterMark = -1;
+
     void add(List<BatchHeader> batches) {
         batches.forEach(this::add);
     }
@@ -24,6 +28,11 @@ final class CutContent {
         bytes += batch.sizeInBytes();
         records += batch.recordCount();
         int block = batch.leaderEpoch() / EpochBlocks.BLOCK;
+        boolean mark = batch.isControl() && batch.producerId() < 0;
+        if (mark && afterMark >= 0 && block == markerBlock) {
+            unused += batch.baseOffset() - afterMark;
+        }
+        afterMark = mark ? batch.nextOffset() : -1;
         if (!batch.isControl() || block != markerBlock) {
             markers = 0;
             markerBlock = block;
@@ -32,7 +41,7 @@ final class CutContent {
             // No transaction is open at a mark, so later markers end transactions that started after it.
             reopensTransaction |= batch.producerId() >= 0 && ownRecords == 0;
             markers += batch.recordCount();
-            if (batch.producerId() < 0) {
+            if (mark) {
                 // A stop starts a new block of epochs, so it wrote every marker of that block before its mark.
                 ownRecords += markers;
                 markers = 0;
@@ -52,6 +61,11 @@ final class CutContent {
     /** Returns the number of control records that stops wrote: marks, and the abort markers before them. */
     long ownRecords() {
         return ownRecords;
+    }
+
+    /** Returns the number of offsets that stops took: {@link #ownRecords} and offset gaps. */
+    long ownOffsets() {
+        return ownRecords + unused;
     }
 
     /** Returns whether it has the marker of a transaction that may have started below the truncation offset. */

@@ -109,7 +109,7 @@ final class Effects {
                                     it.id(),
                                     content.bytes(),
                                     epoch,
-                                    content.ownRecords(),
+                                    content.ownOffsets(),
                                     content.reopensTransaction()));
         }
         if (effect instanceof Effect.Salvage it) {

@@ -34,17 +34,18 @@ public final class FenceStop {
      * because the epoch is raised in between.
      *
      * @param fence of the partition's topic, in which the partition is not STOPPED
+     * @param offsetGap offsets to leave unused; 0 for none
      * @return the reason why the partition is still fenced; empty if it is open
      */
-    public Optional<String> advance(MirrorPartition partition, Fence fence) {
+    public Optional<String> advance(MirrorPartition partition, Fence fence, long offsetGap) {
         try {
-            return steps(partition, fence);
+            return steps(partition, fence, offsetGap);
         } catch (CompletionException e) {
             return Optional.of(String.valueOf(Problems.unwrap(e).getMessage()));
         }
     }
 
-    private Optional<String> steps(MirrorPartition partition, Fence fence) {
+    private Optional<String> steps(MirrorPartition partition, Fence fence, long offsetGap) {
         Response.PartitionDescription log = local.describe(partition.bridgeId()).join();
         if (fence.phaseOf(partition.id().partition()) == Phase.PREPARING
                 && !log.openTransactions().isEmpty()) {
@@ -68,7 +69,7 @@ public final class FenceStop {
         }
         local.abortOpen(partition, new Effect.AbortOpen(id)).join();
         // Never omitted: the settings and the daemons' versions are in the state topic.
-        local.putMark(partition, id).join();
+        (offsetGap > 0 ? local.putGap(partition, id, offsetGap) : local.putMark(partition, id)).join();
         controller
                 .openPartition(partition, new Effect.OpenPartition(id, stopEpoch))
                 .join();

@@ -58,7 +58,7 @@ final class LogStartWatch {
             followed = FollowedStart.LEVEL;
         } else if (there > start) {
             FollowedStart.Logs logs =
-                    new FollowedStart.Logs(start, progress.log().end(), there, end);
+                    new FollowedStart.Logs(start, progress.log().end(), there, end, memory.offsetGaps()::without);
             followed = followed.next(logs, settingSinceMs.getAsLong(), settings.shrinkDelayMs(), nowMs);
         } else if (there > progress.mayStartAt()) {
             followed = followed.to(there);

@@ -10,16 +10,18 @@ import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Event;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes or omits the mark of a stop (decision 0015). Thread-safe; does not block. */
+/** Writes or omits the marks of a stop (decisions 0015 and 0016). Thread-safe; does not block. */
 final class MarkEffects {
     private static final Logger LOG = LoggerFactory.getLogger(MarkEffects.class);
 
@@ -51,7 +53,7 @@ final class MarkEffects {
         // Only a first partition can be that of a state log.
         return effect.lmo() > 0 && policy.selects(partition, partition.id().partition() == 0)
                 ? put(partition, effect, System.nanoTime() + patience.toNanos())
-                : local.putMark(partition, effect.id());
+                : write(partition, effect);
     }
 
     private CompletableFuture<Event> put(MirrorPartition partition, Effect.PutMark effect, long deadlineNs) {
@@ -60,10 +62,37 @@ final class MarkEffects {
                 .thenCompose(log -> decide(partition, effect.lmo(), log))
                 .exceptionally(problem -> failed(partition, Problems.unwrap(problem), last))
                 .thenCompose(decision -> switch (decision) {
-                    case WRITE -> local.putMark(partition, effect.id());
+                    case WRITE -> write(partition, effect);
                     case OMIT -> CompletableFuture.completedFuture(new Event.MarkPut(effect.id(), effect.lmo() - 1));
                     case RETRY -> retry(partition, effect, deadlineNs, last);
                 });
+    }
+
+    private CompletableFuture<Event> write(MirrorPartition partition, Effect.PutMark effect) {
+        return effect.gap() > 0
+                ? local.putGap(partition, effect.id(), effect.gap())
+                : local.putMark(partition, effect.id())
+                        .thenCompose(put -> withEarlierGap(partition, effect.lmo(), (Event.MarkPut) put));
+    }
+
+    /** An earlier attempt may have left a gap that is no longer requested. Only figures depend on it, so the stop continues regardless. */
+    private CompletableFuture<Event> withEarlierGap(MirrorPartition partition, long lmo, Event.MarkPut put) {
+        if (put.offset() - lmo < OffsetGaps.MIN) {
+            return CompletableFuture.completedFuture(put);
+        }
+        return describe(partition, put.id(), lmo)
+                .<Event>thenApply(log -> gapIn(log, put.id())
+                        .filter(gap -> gap.offset() == put.offset())
+                        .orElse(put))
+                .exceptionally(problem -> {
+                    LOG.info("{}: no offset gap is recorded: {}", partition, Problems.text(Problems.unwrap(problem)));
+                    return put;
+                });
+    }
+
+    private static Optional<Event.MarkPut> gapIn(Response.StopFacts log, EffectId id) {
+        return Optional.of(new Event.MarkPut(id, log.marks().last(), log.marks().gap()))
+                .filter(put -> put.gap() >= OffsetGaps.MIN);
     }
 
     private CompletableFuture<Decision> decide(MirrorPartition partition, long lmo, Response.StopFacts log) {
@@ -123,9 +152,10 @@ final class MarkEffects {
     /** An offset that has expired holds no client's record either. */
     CompletableFuture<Event> find(MirrorPartition partition, Effect.FindMark effect) {
         return describe(partition, effect.id(), effect.lmo())
-                .thenApply(log -> new Event.MarkPut(
-                        effect.id(),
-                        log.controlAtLmo() || effect.lmo() < log.logStartOffset() ? -1 : effect.lmo() - 1));
+                .thenApply(log -> gapIn(log, effect.id())
+                        .orElse(new Event.MarkPut(
+                                effect.id(),
+                                log.controlAtLmo() || effect.lmo() < log.logStartOffset() ? -1 : effect.lmo() - 1)));
     }
 
     private CompletableFuture<Response.StopFacts> describe(MirrorPartition partition, EffectId id, long lmo) {

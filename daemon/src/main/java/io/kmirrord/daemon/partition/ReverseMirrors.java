@@ -33,7 +33,8 @@ final class ReverseMirrors {
                     position.contactMs(),
                     chosen,
                     recorded.mirroredBelowEpoch(),
-                    hadFollowedDeletions(view) ? recorded.memory().reversedStart() : position.lmo());
+                    hadFollowedDeletions(view) ? recorded.memory().reversedStart() : position.lmo(),
+                    recorded.memory().offsetGaps().afterStop(position.lmo(), recorded.mark()));
         }
 
         /** Kafka Streams purges continuously, so a mirror of such a topic has rarely followed the last deletion. */

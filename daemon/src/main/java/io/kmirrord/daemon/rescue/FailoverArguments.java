@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.rescue;
 
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -9,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Arguments of {@code kmirrord --failover}.
@@ -17,7 +19,7 @@ import java.util.List;
  * @param confirmed false if the partitions are only to be listed
  * @param file the daemon's properties file
  */
-record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed, Path file) {
+record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed, Path file, OptionalLong offsetGap) {
     /** @throws SettingsException naming the invalid argument */
     static FailoverArguments parse(List<String> arguments) throws SettingsException {
         Deque<String> rest = new ArrayDeque<>(arguments);
@@ -25,12 +27,15 @@ record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed,
         List<String> patterns = new ArrayList<>();
         List<String> files = new ArrayList<>();
         boolean confirmed = false;
+        OptionalLong offsetGap = OptionalLong.empty();
         while (!rest.isEmpty()) {
             String argument = rest.pop();
             if (argument.equals(LocalFailover.OPTION)) {
                 mirrors.add(value(argument, rest));
             } else if (argument.equals("--topics")) {
                 patterns.addAll(List.of(value(argument, rest).split(",", -1)));
+            } else if (argument.equals("--offset-gap")) {
+                offsetGap = OptionalLong.of(offsetGap(value(argument, rest)));
             } else if (argument.equals("--yes")) {
                 confirmed = true;
             } else if (argument.startsWith("-")) {
@@ -44,9 +49,17 @@ record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed,
         }
         try {
             return new FailoverArguments(
-                    mirrors.get(0), TopicPatterns.parse(patterns), confirmed, Path.of(files.get(0)));
+                    mirrors.get(0), TopicPatterns.parse(patterns), confirmed, Path.of(files.get(0)), offsetGap);
         } catch (BadPatternException e) {
             throw invalid("Invalid --topics: " + e.getMessage());
+        }
+    }
+
+    private static long offsetGap(String text) throws SettingsException {
+        try {
+            return OffsetGaps.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new SettingsException(List.of("Invalid --offset-gap " + e.getMessage()));
         }
     }
 
@@ -62,7 +75,7 @@ record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed,
     }
 
     private static SettingsException invalid(String problem) {
-        return new SettingsException(
-                List.of(problem + "; accepted: kmirrord --failover MIRROR [--topics PATTERNS] [--yes] FILE"));
+        return new SettingsException(List.of(
+                problem + "; accepted: kmirrord --failover MIRROR [--topics PATTERNS] [--offset-gap N] [--yes] FILE"));
     }
 }

@@ -12,6 +12,7 @@ import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.daemon.partition.FenceStop;
 import io.kmirrord.daemon.partition.MirrorPartition;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.settings.SettingsException;
@@ -126,6 +127,12 @@ public final class LocalFailover {
                     + ". Check the names, or continue with the next host.");
             return REJECTED;
         }
+        if (!arguments.confirmed()
+                && arguments.offsetGap().isEmpty()
+                && !before.led().isEmpty()) {
+            out.accept("No offset gap: this command cannot read " + OffsetGaps.SETTING
+                    + ". If the mirror sets it, pass --offset-gap.");
+        }
         if (!arguments.confirmed()) {
             return report(node, before, partition -> "not opened without --yes; opening cannot be undone");
         }
@@ -144,7 +151,13 @@ public final class LocalFailover {
                 Map<MirrorPartition, CompletableFuture<Optional<String>>> round = new HashMap<>();
                 fenced.led()
                         .forEach((partition, fence) -> round.put(
-                                partition, CompletableFuture.supplyAsync(() -> stop.advance(partition, fence), pool)));
+                                partition,
+                                CompletableFuture.supplyAsync(
+                                        () -> stop.advance(
+                                                partition,
+                                                fence,
+                                                arguments.offsetGap().orElse(0)),
+                                        pool)));
                 boolean firstAttempts = !reasons.keySet().containsAll(round.keySet());
                 round.forEach(
                         (partition, step) -> reasons.put(partition, step.join().orElse("")));

@@ -111,7 +111,8 @@ public final class FakeBridge implements BridgeClient {
         }
         if (request instanceof Request.DescribeStop stop) {
             FakeLog log = log(stop.partition());
-            return new Response.StopFacts(log.start(), log.end(), false, true, stop.lmo() < log.end());
+            return new Response.StopFacts(
+                    log.start(), log.end(), false, true, stop.lmo() < log.end(), Response.Marks.NONE);
         }
         if (request instanceof Request.ResetMark mark) {
             return log(mark.partition()).mark();

@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Memory;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Settings;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.FollowedStart;
@@ -45,7 +46,8 @@ final class LogStartWatchTest {
                 0,
                 Anchor.NONE,
                 0,
-                -1);
+                -1,
+                OffsetGaps.NONE);
         return watch.check(progress, sourceStart, memory, () -> 0, delayed(DAY), nowMs);
     }
 

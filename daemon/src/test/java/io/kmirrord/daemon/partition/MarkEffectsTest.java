@@ -38,9 +38,9 @@ final class MarkEffectsTest {
     private static final EffectId ID = new EffectId(1, 1 << 20, 7);
     private static final MirrorPartition PARTITION =
             new MirrorPartition(new PartitionId("west", new UUID(1, 2), 0), "west.log");
-    private static final Response STATE_LOG = new Response.StopFacts(0, LMO, true, true, false);
-    private static final Response LAGGING = new Response.StopFacts(0, LMO, true, false, false);
-    private static final Response ORDINARY = new Response.StopFacts(0, LMO, false, true, false);
+    private static final Response STATE_LOG = new Response.StopFacts(0, LMO, true, true, false, Response.Marks.NONE);
+    private static final Response LAGGING = new Response.StopFacts(0, LMO, true, false, false, Response.Marks.NONE);
+    private static final Response ORDINARY = new Response.StopFacts(0, LMO, false, true, false, Response.Marks.NONE);
 
     private final FakeBridge bridge = new FakeBridge();
     private final MarkPolicy policy = new MarkPolicy(() -> NOW_MS);
@@ -69,7 +69,7 @@ final class MarkEffectsTest {
         responses.addAll(List.of(described));
         bridge.log(PARTITION.bridgeId()).end(LMO);
         long mark = ((Event.MarkPut)
-                        marks.put(PARTITION, new Effect.PutMark(ID, LMO)).join())
+                        marks.put(PARTITION, new Effect.PutMark(ID, LMO, 0)).join())
                 .offset();
         assertThat(bridge.log(PARTITION.bridgeId()).end()).isEqualTo(mark + 1);
         return mark;
@@ -93,8 +93,10 @@ final class MarkEffectsTest {
 
     @Test
     void emptyAndTransactionalLogsGetTheMark() {
-        assertThat(put(new Response.StopFacts(LMO, LMO, true, true, false))).isEqualTo(LMO);
-        assertThat(put(new Response.StopFacts(0, LMO + 1, true, true, true))).isEqualTo(LMO);
+        assertThat(put(new Response.StopFacts(LMO, LMO, true, true, false, Response.Marks.NONE)))
+                .isEqualTo(LMO);
+        assertThat(put(new Response.StopFacts(0, LMO + 1, true, true, true, Response.Marks.NONE)))
+                .isEqualTo(LMO);
         lastBatch.putShort(ATTRIBUTES, (short) 0x30).putLong(PRODUCER_ID, 7);
         assertThat(put(STATE_LOG)).isEqualTo(LMO);
     }
@@ -123,7 +125,7 @@ final class MarkEffectsTest {
         assertThat(responses).isEmpty();
 
         responses.add(LAGGING);
-        assertThat(new MarkEffects(bridge, policy, Duration.ZERO).put(PARTITION, new Effect.PutMark(ID, LMO)))
+        assertThat(new MarkEffects(bridge, policy, Duration.ZERO).put(PARTITION, new Effect.PutMark(ID, LMO, 0)))
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
                 .withMessageContaining("min.insync.replicas");
@@ -134,11 +136,11 @@ final class MarkEffectsTest {
         Map.of(
                         STATE_LOG,
                         OMITTED,
-                        new Response.StopFacts(0, LMO + 1, true, true, false),
+                        new Response.StopFacts(0, LMO + 1, true, true, false, Response.Marks.NONE),
                         OMITTED,
-                        new Response.StopFacts(0, LMO + 1, true, true, true),
+                        new Response.StopFacts(0, LMO + 1, true, true, true, Response.Marks.NONE),
                         -1L,
-                        new Response.StopFacts(LMO + 1, LMO + 1, true, true, false),
+                        new Response.StopFacts(LMO + 1, LMO + 1, true, true, false, Response.Marks.NONE),
                         -1L)
                 .forEach((log, mark) -> {
                     responses.add(log);
@@ -153,7 +155,7 @@ final class MarkEffectsTest {
         assertThat(put(overloaded, STATE_LOG)).isEqualTo(OMITTED);
 
         responses.add(overloaded);
-        assertThat(new MarkEffects(bridge, policy, Duration.ZERO).put(PARTITION, new Effect.PutMark(ID, LMO)))
+        assertThat(new MarkEffects(bridge, policy, Duration.ZERO).put(PARTITION, new Effect.PutMark(ID, LMO, 0)))
                 .isCompletedWithValue(new Event.MarkPut(ID, LMO));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.RecordedStates;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.SourcePosition;
@@ -133,6 +134,6 @@ final class ReverseMirrorsTest {
                 new RecordKey.MirrorTopic("late", "orders", 3, 1, "op"),
                 new RecordValue.MirrorTopic(ID, Desired.STOPPED, false, false, Map.of(), Map.of(0, 60L, 1, 70L), 0)));
         state("late", 3, StateName.STOPPED, stop(6, 80));
-        assertThat(judge()).isEqualTo(new SourcePosition.Known(6, 80, 7, 60, -1, 0));
+        assertThat(judge()).isEqualTo(new SourcePosition.Known(6, 80, 7, 60, -1, 0, OffsetGaps.NONE));
     }
 }

@@ -98,6 +98,7 @@ final class LocalFailoverTest {
         assertThat(run("--failover west f")).isEqualTo(LocalFailover.STILL_FENCED);
         assertThat(lines)
                 .containsExactly(
+                        "No offset gap: this command cannot read failover.offset.gap. If the mirror sets it, pass --offset-gap.",
                         "2 topics of mirror west with a replica on node 2: 2 partitions are still fenced",
                         "  orders-0: not opened without --yes; opening cannot be undone",
                         "  bills-0: not led by node 2; run this command on its leader's host");

@@ -2,6 +2,7 @@
 package io.kmirrord.statemachine.assessment;
 
 import io.kmirrord.statemachine.Gaps;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
@@ -15,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Defines lag and loss. Both count offsets, so they include transaction markers and compacted records. The lag is
+ * Defines lag and loss. Both count offsets, so they include transaction markers and compacted records, but no offset gap. The lag is
  * what remains to be replicated. The loss is the lag plus the gaps: all that a failover leaves behind. Pure.
  */
 public final class Loss {
@@ -54,6 +55,16 @@ public final class Loss {
         };
     }
 
+    /** As {@link #lag(SourceEnd, long)}, without the offsets that the source has left unused. */
+    public static Quantity lag(SourceEnd source, long destinationEnd, OffsetGaps unused) {
+        if (destinationEnd < 0 || destinationEnd >= source.offset()) {
+            return lag(source, destinationEnd);
+        }
+        // Zero would claim equal logs.
+        long used = Math.max(1, unused.without(source.offset()) - unused.without(destinationEnd));
+        return lag(source, source.offset() - used);
+    }
+
     /** Returns the offsets of a partition that remain to be replicated. */
     public static Quantity lag(PartitionEvidence partition) {
         if (partition.local().deleted()) {
@@ -66,11 +77,13 @@ public final class Loss {
         if (end < 0) {
             return lag(partition.source(), end);
         }
+        OffsetGaps unused =
+                recorded == null ? OffsetGaps.NONE : recorded.memory().offsetGaps();
         if (ALIGNED.contains(partition.state())) {
-            return lag(partition.source(), gaps(partition).reached(end));
+            return lag(partition.source(), gaps(partition).reached(end), unused);
         }
         long reached = Math.max(gaps(partition).reached(end), partition.source().logStart());
-        return lag(partition.source(), reached)
+        return lag(partition.source(), reached, unused)
                 .atLeast(partition.name() + " is " + partition.state() + " and may differ from the source");
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.codec;
 
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Printable;
 import java.lang.reflect.InvocationTargetException;
@@ -88,6 +89,7 @@ record RecordRules(long writtenMs) {
             Map.entry("heldStart", COUNT),
             Map.entry("reversedStart", COUNT),
             Map.entry("firstOffset", COUNT),
+            Map.entry("offsetGap", number(-1, OffsetGaps.MAX)),
             Map.entry("fromMs", number(-2, MOST_LONG)),
             Map.entry("leaderEpoch", EPOCH),
             Map.entry("sourceLeaderEpoch", EPOCH),

@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Gaps;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.Printable;
@@ -295,6 +296,7 @@ public final class StateCodec {
             supply(memory, "anchor", Anchor.NONE);
             memory.putIfAbsent("reversedStart", LongNode.valueOf(0));
             memory.putIfAbsent("highestSourceEpoch", IntNode.valueOf(-1));
+            supply(memory, "offsetGaps", OffsetGaps.NONE);
         }
         for (String pass : List.of("last", "running")) {
             if (value.path(pass) instanceof ObjectNode compared) {
@@ -316,6 +318,7 @@ public final class StateCodec {
             value.putIfAbsent("seenEnds", MAPPER.createObjectNode());
             value.putIfAbsent("chosenStarts", MAPPER.createObjectNode());
             value.putIfAbsent("rewind", MAPPER.nullNode());
+            value.putIfAbsent("offsetGap", LongNode.valueOf(0));
         } else if (value.has("confirmCut")) {
             value.putIfAbsent("confirmedLoss", IntNode.valueOf(0));
             value.putIfAbsent("replaceEmpty", MAPPER.getNodeFactory().booleanNode(false));
@@ -325,9 +328,7 @@ public final class StateCodec {
         if (value.has("nodeId") && value.has("includes")) {
             value.putIfAbsent("start", BooleanNode.FALSE);
         }
-        if (value.has("quietMs")) {
-            value.putIfAbsent("assessed", BooleanNode.FALSE);
-        }
+        supplyAddedToMoves(value);
         if (value.has("claimedBy")) {
             value.putIfAbsent("omittedTopics", IntNode.valueOf(0));
         }
@@ -341,6 +342,15 @@ public final class StateCodec {
             value.putIfAbsent("moved", MAPPER.createArrayNode());
         }
         supplyAddedToSyncs(value);
+    }
+
+    private static void supplyAddedToMoves(ObjectNode value) {
+        if (value.has("quietMs")) {
+            value.putIfAbsent("assessed", BooleanNode.FALSE);
+        }
+        if (value.has("confirmedOffsets")) {
+            value.putIfAbsent("offsetGap", LongNode.valueOf(DaemonRequest.ScopedFailover.SAME_GAP));
+        }
     }
 
     private static void supplyAddedToSyncs(ObjectNode value) {

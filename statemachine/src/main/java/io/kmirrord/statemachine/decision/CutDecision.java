@@ -83,7 +83,7 @@ public sealed interface CutDecision {
      * Returns why a cut needs confirmation, null if it needs none.
      *
      * @param bytes size of what is removed
-     * @param ownRecords control records of stops among it, which do not count
+     * @param ownRecords control records and offset gaps of stops among it, which do not count
      */
     static @Nullable Failure overLimit(
             LocalLog log, PlannedCut cut, long bytes, long ownRecords, CutLimits limits, Consent consent) {

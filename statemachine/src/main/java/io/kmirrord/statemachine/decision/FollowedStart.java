@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.decision;
 
+import java.util.function.LongUnaryOperator;
+
 /**
  * Log start up to which a copy follows its source. It follows at once, unless the source keeps less than half of what the copy
  * holds, or a setting of the source that keeps less is not applied here yet: then it waits as long as such a setting does, and
@@ -14,12 +16,21 @@ package io.kmirrord.statemachine.decision;
  */
 public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, long mayStartAt) {
 
-    /** First offsets of a copy and its source, and the offsets after their last ones. */
-    public record Logs(long copyStart, long copyEnd, long sourceStart, long sourceEnd) {
+    /**
+     * First offsets of a copy and its source, and the offsets after their last ones.
+     *
+     * @param used returns an offset without the offset gaps below it, which would outweigh all records
+     */
+    public record Logs(long copyStart, long copyEnd, long sourceStart, long sourceEnd, LongUnaryOperator used) {
+        /** Creates logs without offset gaps. */
+        public Logs(long copyStart, long copyEnd, long sourceStart, long sourceEnd) {
+            this(copyStart, copyEnd, sourceStart, sourceEnd, LongUnaryOperator.identity());
+        }
+
         /** Returns whether the source keeps less than half of what the copy holds. */
         public boolean shrink() {
-            long held = copyEnd - copyStart;
-            long kept = Math.max(0, sourceEnd - Math.max(sourceStart, copyStart));
+            long held = used.applyAsLong(copyEnd) - used.applyAsLong(copyStart);
+            long kept = Math.max(0, used.applyAsLong(sourceEnd) - used.applyAsLong(Math.max(sourceStart, copyStart)));
             return kept < held - kept;
         }
     }
@@ -53,7 +64,8 @@ public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, lon
         }
         // Small deletions right after the large one are due with it: else a copy would never be level again.
         // Records that are not copied yet do not count: after an outage there may be many.
-        Logs since = new Logs(seenStart, logs.copyEnd(), sourceStart, Math.min(logs.copyEnd(), logs.sourceEnd()));
+        Logs since = new Logs(
+                seenStart, logs.copyEnd(), sourceStart, Math.min(logs.copyEnd(), logs.sourceEnd()), logs.used());
         boolean small = seenStart == dueStart && !settingWaits && !since.shrink();
         long due = small ? sourceStart : Math.min(dueStart, sourceStart);
         if (nowMs - heldSinceMs < delayMs) {

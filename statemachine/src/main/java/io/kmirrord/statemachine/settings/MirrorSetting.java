@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.settings;
 
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Settings.OnGap;
 import io.kmirrord.statemachine.Settings.OnLongPause;
 import io.kmirrord.statemachine.decision.RetryPolicy;
@@ -100,6 +101,12 @@ public final class MirrorSetting {
             "on.source.delete",
             OnSourceDelete.KEEP,
             "Action when a topic is deleted on the source: `keep` it read-only, or `stop` it");
+    static final Setting<Long> OFFSET_GAP = TABLE.optional(
+            OffsetGaps.SETTING,
+            0L,
+            OffsetGaps::parse,
+            "Offsets that `failover` and `stop` leave unused in each partition, for applications that store offsets outside"
+                    + " Kafka: 1000 to 2000000000, or 0 for none");
     static final Setting<Boolean> UNMARKED_STATE_LOGS = TABLE.flag(
             "unmarked.state.logs", true, "Whether a stop omits the mark in [state logs](applications.md#state-logs)");
     static final Setting<List<String>> UNMARKED_TOPICS = TABLE.optional(

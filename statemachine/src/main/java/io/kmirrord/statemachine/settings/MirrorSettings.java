@@ -95,6 +95,8 @@ public record MirrorSettings(
                 new MarkSettings(
                         reader.get(MirrorSetting.UNMARKED_STATE_LOGS), reader.get(MirrorSetting.UNMARKED_TOPICS)),
                 reader.get(MirrorSetting.USERS_EXCLUDE));
+        // Only checked here: mirrorctl copies it into the desired state of a stop.
+        reader.get(MirrorSetting.OFFSET_GAP);
         if (settings.acls().enabled() && settings.topicNames().hasPrefix()) {
             reader.problem("acls.sync.enabled = 'true' cannot be combined with "
                     + settings.topicNames().text()

@@ -347,11 +347,24 @@ public sealed interface DaemonRequest extends RecordValue {
      *
      * @param excludes topic names and RE2 patterns, stronger than {@code topics}
      * @param confirmedOffsets the most offsets that a failover which needs a confirmation may truncate, or {@link #UNCONFIRMED}
+     * @param offsetGap as in {@link io.kmirrord.statemachine.DesiredState}, or {@link #SAME_GAP}
      */
     record ScopedFailover(
-            List<String> topics, List<String> excludes, long confirmedOffsets, boolean preview, long expiresMs)
+            List<String> topics,
+            List<String> excludes,
+            long confirmedOffsets,
+            boolean preview,
+            long expiresMs,
+            long offsetGap)
             implements CoordinatorRequest {
         public static final long UNCONFIRMED = -1;
+        /** An unfinished failover keeps its offset gap, and a new one has none. */
+        public static final long SAME_GAP = -1;
+
+        public ScopedFailover(
+                List<String> topics, List<String> excludes, long confirmedOffsets, boolean preview, long expiresMs) {
+            this(topics, excludes, confirmedOffsets, preview, expiresMs, SAME_GAP);
+        }
 
         public ScopedFailover {
             topics = List.copyOf(topics);

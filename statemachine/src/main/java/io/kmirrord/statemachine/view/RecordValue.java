@@ -113,12 +113,10 @@ public sealed interface RecordValue
     }
 
     /**
-     * Desired state of a topic.
+     * Desired state of a topic, as in {@link io.kmirrord.statemachine.DesiredState}.
      *
      * @param topicId null until known
-     * @param seenEnds as in {@link io.kmirrord.statemachine.DesiredState}
-     * @param chosenStarts as there
-     * @param rewind as there; not stored if null
+     * @param rewind not stored if null
      */
     record MirrorTopic(
             @Nullable UUID topicId,
@@ -128,7 +126,8 @@ public sealed interface RecordValue
             Map<Integer, Long> seenEnds,
             Map<Integer, Long> chosenStarts,
             long atMs,
-            @Nullable Rewind rewind)
+            @Nullable Rewind rewind,
+            long offsetGap)
             implements RecordValue {
         public MirrorTopic {
             seenEnds = Map.copyOf(seenEnds);
@@ -149,12 +148,13 @@ public sealed interface RecordValue
                 Map<Integer, Long> seenEnds,
                 Map<Integer, Long> chosenStarts,
                 long atMs) {
-            this(topicId, desired, overwriteLocal, confirmCut, seenEnds, chosenStarts, atMs, null);
+            this(topicId, desired, overwriteLocal, confirmCut, seenEnds, chosenStarts, atMs, null, 0);
         }
 
         /** Returns the same with another rewind, or with none. */
         public MirrorTopic withRewind(@Nullable Rewind other) {
-            return new MirrorTopic(topicId, desired, overwriteLocal, confirmCut, seenEnds, chosenStarts, atMs, other);
+            return new MirrorTopic(
+                    topicId, desired, overwriteLocal, confirmCut, seenEnds, chosenStarts, atMs, other, offsetGap);
         }
     }
 

@@ -228,7 +228,8 @@ public final class StateView {
                 value.confirmCut(),
                 value.seenEnds(),
                 value.chosenStarts(),
-                value.rewind());
+                value.rewind(),
+                value.offsetGap());
     }
 
     /** Returns the state of a partition: the greatest (generation, leader epoch, state epoch). */

@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Memory;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SalvageReason;
@@ -75,7 +76,8 @@ final class StateCodecTest {
                 58,
                 new Anchor(70, 58, 6),
                 59,
-                9);
+                9,
+                new OffsetGaps(List.of(new OffsetGaps.Range(20, 1_020)), 2_000));
         Recorded failed = new Recorded(
                 new EffectId(3, 12, 7),
                 StateName.FAILED,

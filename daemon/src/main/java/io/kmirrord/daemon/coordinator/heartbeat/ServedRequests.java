@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.heartbeat;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.sync.TieredSupport;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
@@ -47,6 +48,7 @@ final class ServedRequests {
         types.add(ProgressNeed.SNAPSHOTS);
         types.add(RpoLimit.CAPABILITY);
         types.add(MarkSettings.CAPABILITY);
+        types.add(OffsetGaps.CAPABILITY);
         types.add(DaemonRequest.WriteCheck.CAPABILITY);
         if (!oldBridge) {
             types.add(TieredSupport.CAPABILITY);

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Gaps;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
@@ -216,9 +217,11 @@ record RecordsLeft(
     }
 
     private Optional<String> compare(TopicPartition partition, SourceSurvey.Partition offsets, long destinationEnd) {
+        Recorded recorded = states.get(partition);
         Quantity lag = Loss.lag(
                 end(offsets),
-                destinationEnd < 0 ? destinationEnd : gaps(partition).reached(destinationEnd));
+                destinationEnd < 0 ? destinationEnd : gaps(partition).reached(destinationEnd),
+                recorded == null ? OffsetGaps.NONE : recorded.memory().offsetGaps());
         if (lag instanceof Quantity.Unknown unknown) {
             return Optional.of(partition + " cannot be compared: " + unknown.reason());
         }

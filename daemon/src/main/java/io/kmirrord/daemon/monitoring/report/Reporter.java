@@ -5,6 +5,7 @@ import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,7 +91,11 @@ public final class Reporter {
                 .map(status ->
                         progress(status, still.getOrDefault(status.partition().id(), ""), nowMs))
                 .toList();
-        List<PartitionProgress> snapshot = lastKnown.complete(snapshots.measure(reports), monotonicMs);
+        Map<PartitionId, OffsetGaps> unused = all.stream()
+                .filter(status -> !status.offsetGaps().source().isEmpty())
+                .collect(Collectors.toMap(
+                        status -> status.partition().id(), ActorStatus::offsetGaps, (one, same) -> one));
+        List<PartitionProgress> snapshot = lastKnown.complete(snapshots.measure(reports, unused), monotonicMs);
         if (snapshots.take(snapshot, monotonicMs)) {
             writer.write(nodeId, snapshot);
         }
@@ -126,7 +132,7 @@ public final class Reporter {
         for (ActorStatus status : all) {
             bytes += status.appendedBytes();
             if (status.state().name() != StateName.STOPPED) {
-                lags.add(Loss.lag(status.source(nowMs), status.localEnd()));
+                lags.add(Loss.lag(status.source(nowMs), status.localEnd(), status.offsetGaps()));
             }
             states.merge(status.state().name(), 1, Integer::sum);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.monitoring.report;
 
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statetopic.ActivityMeter;
 import io.kmirrord.statetopic.PartitionProgress;
@@ -27,13 +28,19 @@ public final class Snapshots {
 
     /** Returns the current reports of all partitions as parts of a snapshot, with their rates. */
     public List<PartitionProgress> measure(List<PartitionProgress> reports) {
+        return measure(reports, Map.of());
+    }
+
+    /** The same with the offset gaps of the partitions that have some. */
+    List<PartitionProgress> measure(List<PartitionProgress> reports, Map<PartitionId, OffsetGaps> unused) {
         Map<PartitionId, ActivityMeter> before = meters;
         meters = new HashMap<>(2 * reports.size());
         List<PartitionProgress> snapshot = new ArrayList<>(reports.size());
         for (PartitionProgress report : reports) {
             ActivityMeter meter = Objects.requireNonNullElseGet(before.get(report.partition()), ActivityMeter::new);
             meters.put(report.partition(), meter);
-            snapshot.add(report.inSnapshot(meter.add(report)));
+            snapshot.add(
+                    report.inSnapshot(meter.add(report, unused.getOrDefault(report.partition(), OffsetGaps.NONE))));
         }
         return snapshot;
     }

@@ -135,6 +135,17 @@ public sealed interface Request {
     record ResetMark(MirrorRef ref, TopicIdPartition partition, int leaderEpoch) implements Request, Ordered {}
 
     /**
+     * As {@link ResetMark}, with a second mark {@code gap} offsets after the first. Idempotent. Bridges before 0.4.0 reject it (see
+     * {@link Frames#isUnknown}). Answer: {@link Response.Marks}.
+     *
+     * @param gap 1 to {@link #MAX_GAP}
+     */
+    record MarkGap(MirrorRef ref, TopicIdPartition partition, int leaderEpoch, long gap) implements Request, Ordered {
+        /** Both marks must fit into one segment, whose index has 31 bits for an offset. */
+        public static final long MAX_GAP = 2_000_000_000;
+    }
+
+    /**
      * Reads what decides whether a stop needs the mark, or has written one. The topic must have a fence, in any phase. Bridges before
      * 0.4.0 reject it (see {@link Frames#isUnknown}). Answer: {@link Response.StopFacts}.
      *

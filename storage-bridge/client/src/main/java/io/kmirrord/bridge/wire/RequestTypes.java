@@ -44,6 +44,7 @@ import java.util.UUID;
  * 30 PUT_RPO_LIMIT         text limit, list of uuid topic id
  * 31 DESCRIBE_RPO_LIMITS   -
  * 32 DESCRIBE_STOP         partition, int32 leader epoch, int64 LMO
+ * 33 MARK_GAP              ref, partition, int32 leader epoch, int64 gap
  * </pre>
  */
 final class RequestTypes {
@@ -344,7 +345,17 @@ final class RequestTypes {
                         out.int32(m.leaderEpoch());
                         out.int64(m.lmo());
                     },
-                    in -> new Request.DescribeStop(ValueFields.partition(in), epoch(in), in.int64("LMO"))));
+                    in -> new Request.DescribeStop(ValueFields.partition(in), epoch(in), in.int64("LMO"))),
+            new MessageType<>(
+                    33,
+                    "MARK_GAP",
+                    Request.MarkGap.class,
+                    (out, m) -> {
+                        target(out, m.ref(), m.partition(), m.leaderEpoch());
+                        out.int64(m.gap());
+                    },
+                    in -> new Request.MarkGap(
+                            ValueFields.ref(in), ValueFields.partition(in), epoch(in), in.int64("gap"))));
 
     private static void writeCreation(FieldWriter out, Request.CreateTopic m) {
         out.uuid(m.topicId());

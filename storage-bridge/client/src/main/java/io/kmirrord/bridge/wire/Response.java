@@ -139,14 +139,30 @@ public sealed interface Response {
 
     record Marked(long offset, long logEndOffset) implements Response {}
 
+    /** The offsets of the first and the last mark of a stop. No record of a client lies between them. */
+    record Marks(long first, long last) implements Response {
+        public static final Marks NONE = new Marks(-1, -1);
+
+        public long gap() {
+            return last - first;
+        }
+    }
+
     /**
      * A leader's log during or after a stop.
      *
      * @param stateLog the topic has one partition, and is compacted or has unlimited retention
      * @param replicated the ISR has at least min.insync.replicas members, and each has fetched at exactly the log end offset
      * @param controlAtLmo a control batch starts at the requested offset
+     * @param marks among the control batches that follow the requested offset, as far as they are local
      */
-    record StopFacts(long logStartOffset, long logEndOffset, boolean stateLog, boolean replicated, boolean controlAtLmo)
+    record StopFacts(
+            long logStartOffset,
+            long logEndOffset,
+            boolean stateLog,
+            boolean replicated,
+            boolean controlAtLmo,
+            Marks marks)
             implements Response {}
 
     /** Written to the metadata log, or found there already: in force once a node's view is at this offset. */

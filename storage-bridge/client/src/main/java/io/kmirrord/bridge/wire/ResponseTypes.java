@@ -35,7 +35,8 @@ import java.util.List;
  * 83 MOVE                  list of text client
  * 84 RPO_LIMITS            int64 view offset, int64 highest attempt, list of (uuid topic id, text name, text limit,
  *                          int64 age ms, int64 waiting ms)
- * 85 STOP_FACTS            int64 log start, int64 log end, bool state log, bool replicated, bool control at LMO
+ * 85 STOP_FACTS            int64 log start, int64 log end, bool state log, bool replicated, bool control at LMO, marks
+ * 86 MARKS                 int64 first, int64 last
  * </pre>
  */
 final class ResponseTypes {
@@ -257,13 +258,25 @@ final class ResponseTypes {
                         out.bool(m.stateLog());
                         out.bool(m.replicated());
                         out.bool(m.controlAtLmo());
+                        writeMarks(out, m.marks());
                     },
                     in -> new Response.StopFacts(
                             in.int64("log start offset"),
                             logEnd(in),
                             in.bool("state log"),
                             in.bool("replicated"),
-                            in.bool("control at LMO"))));
+                            in.bool("control at LMO"),
+                            readMarks(in))),
+            new MessageType<>(86, "MARKS", Response.Marks.class, ResponseTypes::writeMarks, ResponseTypes::readMarks));
+
+    private static void writeMarks(FieldWriter out, Response.Marks m) {
+        out.int64(m.first());
+        out.int64(m.last());
+    }
+
+    private static Response.Marks readMarks(FieldReader in) throws BridgeException {
+        return new Response.Marks(in.int64("first mark"), in.int64("last mark"));
+    }
 
     private static void writeLimited(FieldWriter out, Response.LimitedTopic m) {
         out.uuid(m.topicId());

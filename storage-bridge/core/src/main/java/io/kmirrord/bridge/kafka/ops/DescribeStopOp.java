@@ -51,7 +51,8 @@ final class DescribeStopOp {
                         isStateLog(
                                 partitions, log.config().compact, log.config().retentionMs, log.config().retentionSize),
                         replicated,
-                        isControlAt(replica, log, request.lmo()));
+                        isControlAt(replica, log, request.lmo()),
+                        MarkSearch.from(replica, log, request.lmo()));
             } catch (IOException e) {
                 throw Failures.toRefusal(request, e);
             } finally {

@@ -77,6 +77,7 @@ public final class KafkaOperations implements BridgeOperations {
         on(map, Request.AbortOpen.class, stops::abortOpen);
         on(map, Request.EndOpen.class, stops::endOpen);
         on(map, Request.ResetMark.class, stops::resetMark);
+        on(map, Request.MarkGap.class, stops::markGap);
         on(map, Request.DescribeStop.class, new DescribeStopOp(node, replicas)::describe);
         on(map, Request.DescribeHolds.class, new DescribeHoldsOp(node)::describe);
         on(

@@ -9,17 +9,19 @@ import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.Response.OpenTransaction;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import org.apache.kafka.common.message.DescribeProducersResponseData.ProducerState;
 import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
-/** The writes of a stop: ABORT_OPEN, END_OPEN, RESET_MARK; and SET_LOG_START. Thread-safe. */
+/** The writes of a stop: ABORT_OPEN, END_OPEN, RESET_MARK, MARK_GAP; and SET_LOG_START. Thread-safe. */
 final class StopOps {
     private static final Set<Phase> STOPPING = EnumSet.of(Phase.STOPPING);
     private static final Set<Phase> NOT_OPEN = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
@@ -64,11 +66,59 @@ final class StopOps {
         Replica replica = replicas.find(request.partition());
         return asLeader(replica, request.ref(), request.leaderEpoch(), log -> {
             checkNoBarrier(replica);
-            // Not before any mirrored marker, whatever the clock of the source: by it a reset tells entries apart.
-            long timestampMs = Math.max(System.currentTimeMillis(), ProducerReset.newestMarkerTimestamp(log));
-            long offset = append(replica, log, ControlBatch.mark(timestampMs));
+            long offset = append(replica, log, mark(log));
             return new Response.Marked(offset, log.logEndOffset());
         });
+    }
+
+    private static ByteBuffer mark(UnifiedLog log) {
+        // Not before any mirrored marker, whatever the clock of the source: by it a reset tells entries apart.
+        return ControlBatch.mark(Math.max(System.currentTimeMillis(), ProducerReset.newestMarkerTimestamp(log)));
+    }
+
+    /** Appends both marks together, so that Kafka starts no segment inside the gap (decision 0016). */
+    Response.Marks markGap(Request.MarkGap request) throws BridgeException {
+        Replica replica = replicas.find(request.partition());
+        return asLeader(replica, request.ref(), request.leaderEpoch(), log -> {
+            long end = log.logEndOffset();
+            long most = Math.min(Request.MarkGap.MAX_GAP, (Long.MAX_VALUE - end) / 2);
+            if (request.gap() < 1 || request.gap() > most) {
+                throw new BridgeException(
+                        ErrorCode.INVALID_REQUEST,
+                        "offset gap " + request.gap() + " for " + replica.name() + "; accepted: 1 to " + most);
+            }
+            checkNoBarrier(replica);
+            Response.Marks present = ownMarks(request, replica, log);
+            if (present.gap() >= request.gap() && present.last() == end - 1) {
+                return present;
+            }
+            long first = present.first() < 0 ? end : present.first();
+            long last = Math.max(first + request.gap(), end + 1);
+            ByteBuffer second = ControlBatch.at(last, request.leaderEpoch(), mark(log));
+            append(
+                    replica,
+                    log,
+                    ByteBuffer.allocate(2 * second.remaining())
+                            .put(mark(log))
+                            .put(second)
+                            .flip());
+            return new Response.Marks(first, last);
+        });
+    }
+
+    /** Returns the marks that earlier attempts of this stop have left. */
+    private static Response.Marks ownMarks(Request request, Replica replica, UnifiedLog log) throws BridgeException {
+        int stopEpoch = Objects.requireNonNull(replica.fence()).stopEpoch();
+        long start = replica.epochs(log).stream()
+                .filter(entry -> entry.epoch() >= stopEpoch)
+                .mapToLong(Response.EpochEntry::startOffset)
+                .findFirst()
+                .orElse(log.logEndOffset());
+        try {
+            return MarkSearch.from(replica, log, start);
+        } catch (IOException e) {
+            throw Failures.toRefusal(request, e);
+        }
     }
 
     private static <T> T asLeader(Replica replica, MirrorRef ref, int leaderEpoch, Step<T> step)
