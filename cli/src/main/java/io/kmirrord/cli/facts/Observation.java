@@ -2,6 +2,7 @@
 package io.kmirrord.cli.facts;
 
 import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.io.Durations;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +96,20 @@ public record Observation(
     public @Nullable PartitionProgress report(StateView.DesiredTopic desired, int partition) {
         UUID id = desired.topicId();
         return id == null ? null : progress.get(new PartitionId(facts.mirror(), id, partition));
+    }
+
+    /** Returns in UTC since when the source has not responded for one of these partitions; null while it responds. */
+    public @Nullable String sourceAwaySince(Evidence evidence) {
+        return evidence.partitions().stream()
+                .filter(one -> one.partition() != PartitionEvidence.WHOLE_TOPIC)
+                .flatMap(one -> Stream.ofNullable(facts.topics().get(one.topic()))
+                        .map(desired -> report(desired, one.partition())))
+                .filter(Objects::nonNull)
+                .map(PartitionProgress::sourceAwaySinceMs)
+                .filter(sinceMs -> sinceMs >= 0)
+                .min(Comparator.naturalOrder())
+                .map(Durations::utc)
+                .orElse(null);
     }
 
     private PartitionEvidence partition(

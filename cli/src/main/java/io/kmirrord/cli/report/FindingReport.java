@@ -4,6 +4,7 @@ package io.kmirrord.cli.report;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Health;
@@ -29,7 +30,10 @@ record FindingReport(
         String text,
         String remedy) {
 
-    static FindingReport of(Finding finding, MirrorReport mirror) {
+    /** What the words of a finding need to know of its mirror. */
+    record About(String mirror, Evidence evidence, @Nullable String sourceAwaySince) {}
+
+    static FindingReport of(Finding finding, About mirror) {
         return new FindingReport(
                 finding.code(),
                 finding.code().severity(),
@@ -40,7 +44,7 @@ record FindingReport(
                 MirrorReports.remedy(finding, mirror.evidence(), mirror.mirror()));
     }
 
-    private static String text(Finding finding, MirrorReport mirror) {
+    private static String text(Finding finding, About mirror) {
         String partitions = finding.count() + " of "
                 + Plural.of(mirror.evidence().partitions().size(), "partition");
         String names = Texts.some(finding.scope());

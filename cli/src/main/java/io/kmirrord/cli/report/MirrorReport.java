@@ -103,11 +103,7 @@ public record MirrorReport(
                         .filter(Objects::nonNull)
                         .max(Comparator.naturalOrder())
                         .orElse(null),
-                partitions(reports)
-                        .map(PartitionReport::sourceAwaySince)
-                        .filter(Objects::nonNull)
-                        .min(Comparator.naturalOrder())
-                        .orElse(null),
+                seen.sourceAwaySince(evidence),
                 reports,
                 syncs.stream().flatMap(report -> report.skipped().stream()).toList(),
                 StateView.counts(syncs),
@@ -124,7 +120,7 @@ public record MirrorReport(
     @JsonProperty
     List<FindingReport> findings() {
         return assessment.findings().stream()
-                .map(finding -> FindingReport.of(finding, this))
+                .map(finding -> FindingReport.of(finding, new FindingReport.About(mirror, evidence, sourceAwaySince)))
                 .toList();
     }
 

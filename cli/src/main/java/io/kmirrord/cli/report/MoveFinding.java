@@ -2,7 +2,9 @@
 package io.kmirrord.cli.report;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveEffect;
@@ -13,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +38,23 @@ public record MoveFinding(
         String consequence,
         @Nullable String remedy,
         @JsonIgnore MoveRule rule) {
+    private static final Pattern PARTITION_SUFFIX = Pattern.compile("-[0-9]+$");
+
     /** Returns the findings that are relevant to a move which has not changed anything yet. */
     public static List<MoveFinding> of(Move move, MirrorReport mirror, Set<String> accepted) {
+        return of(
+                move, new FindingReport.About(mirror.mirror(), mirror.evidence(), mirror.sourceAwaySince()), accepted);
+    }
+
+    /** Returns the same without the cost of a report of every partition. */
+    public static List<MoveFinding> of(Move move, Observation seen, Evidence evidence, Set<String> accepted) {
+        return of(
+                move,
+                new FindingReport.About(seen.facts().mirror(), evidence, seen.sourceAwaySince(evidence)),
+                accepted);
+    }
+
+    private static List<MoveFinding> of(Move move, FindingReport.About mirror, Set<String> accepted) {
         List<MoveFinding> findings = new ArrayList<>();
         for (MoveTable.Entry entry : MoveTable.entries(move, mirror.evidence())) {
             MoveEffect effect = entry.rule().on(move);
@@ -80,12 +99,14 @@ public record MoveFinding(
         return rule == MoveRule.MISSING || rule == MoveRule.DAMAGED;
     }
 
-    /** Returns the same for one topic. */
-    public boolean lacksRecordsOf(String topic) {
+    /** Returns the topics for which that holds. A name such as {@code orders-3} can be a topic or a partition, so it counts as both. */
+    public List<String> topicsLackingRecords() {
         return lacksRecords()
-                && scope.stream()
-                        .anyMatch(one -> one.startsWith(topic)
-                                && one.substring(topic.length()).matches("(-[0-9]+)?"));
+                ? scope.stream()
+                        .flatMap(one ->
+                                Stream.of(one, PARTITION_SUFFIX.matcher(one).replaceFirst("")))
+                        .toList()
+                : List.of();
     }
 
     /** Returns the name, what it affects and the consequence. */

@@ -7,6 +7,9 @@ import io.kmirrord.cli.definitions.MirrorsFile;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.Change;
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.mirror.AddressCheck;
 import io.kmirrord.cli.plan.DeletePlan;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
@@ -60,7 +63,7 @@ final class ApplyCommand extends ClusterVerb {
         var rows = new ArrayList<Row>();
         try (var destination = open(!dryRun && !wanted.isEmpty())) {
             // All are decided before the first is written: one that is refused must not leave half of the file applied.
-            new AddressCheck(this).run(destination, decisions.values());
+            new AddressCheck(invocation()).run(destination, decisions.values());
             decisions.forEach((mirror, decide) -> rows.add(carryOut(destination, mirror, decide, stamp)));
             if (prune) {
                 rows.addAll(prune(destination, decisions.keySet(), stamp));
@@ -82,7 +85,8 @@ final class ApplyCommand extends ClusterVerb {
         }
         try {
             return Row.of(
-                    mirror, new Change(this, new ChangeOptions(), "apply", mirror, stamp).settle(destination, decide));
+                    mirror,
+                    new Change(invocation(), ChangeMode.DEFAULT, "apply", mirror, stamp).settle(destination, decide));
         } catch (CliException e) {
             if (e.error() != CliError.OVERTAKEN) {
                 throw e;

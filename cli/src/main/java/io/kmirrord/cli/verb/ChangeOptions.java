@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.operation.ChangeMode;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -20,13 +21,6 @@ final class ChangeOptions {
     @Option(names = "--dry-run", description = "Show the changes without applying them.")
     private boolean dryRun;
 
-    /** Returns the defaults, for a command that has its own --timeout. */
-    static ChangeOptions within(String timeout) {
-        ChangeOptions options = new ChangeOptions();
-        options.timeout = timeout;
-        return options;
-    }
-
     boolean waits() {
         return !noWait;
     }
@@ -37,5 +31,9 @@ final class ChangeOptions {
 
     Duration timeout() {
         return Durations.parse(timeout);
+    }
+
+    ChangeMode mode() {
+        return new ChangeMode(timeout(), waits(), dryRun);
     }
 }

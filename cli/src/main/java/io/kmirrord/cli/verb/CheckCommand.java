@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.operation.SourceCheckRequest;
 import io.kmirrord.cli.plan.CheckPlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +27,7 @@ final class CheckCommand extends MirrorVerb {
         try (var destination = open(false)) {
             var plan = destination.readToEnd(view -> CheckPlan.of(view, mirror));
             boolean unstarted = destination.read(view -> view.topics(mirror).isEmpty());
-            return print(new SourceCheckRequest(this, wait)
+            return print(new SourceCheckRequest(invocation(), wait)
                     .run(destination, plan, context().stamp().operationId(), unstarted));
         }
     }

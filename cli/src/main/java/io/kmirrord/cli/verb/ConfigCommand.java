@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.operation.mirror.MirrorChanges;
 import io.kmirrord.cli.plan.ConfigEditPlan;
 import io.kmirrord.cli.plan.PatternEdit;
 import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.report.ConfigReport;
 import io.kmirrord.statemachine.settings.MirrorSetting;
 import io.kmirrord.statemachine.settings.Setting;
 import java.util.Iterator;
@@ -88,14 +87,9 @@ final class ConfigCommand extends MirrorVerb {
                                 Patterns.parse(addTopics), options().reserved()),
                         removeTopics),
                 new PatternEdit("exclude", Patterns.parse(addExcludes), removeExcludes));
-        var stamp = context().stamp();
+
         try (var destination = open(false)) {
-            if (!plan.isEmpty()) {
-                new AddressCheck(this).run(destination, List.of(view -> plan.decide(view, stamp)));
-                return new Change(this, change, "config", mirror, stamp)
-                        .run(destination, view -> plan.decide(view, stamp));
-            }
-            return print(ConfigReport.of(destination.readToEnd(view -> MirrorSnapshot.of(view, mirror))));
+            return print(new MirrorChanges(invocation(), change.mode()).configure(destination, plan));
         }
     }
 }

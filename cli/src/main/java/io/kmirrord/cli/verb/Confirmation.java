@@ -1,12 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.CliError;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import io.kmirrord.cli.operation.Consent;
 import picocli.CommandLine.Option;
 
 /** Prompts the operator to confirm a command that cannot be undone. Filled by the parser. */
@@ -14,62 +9,7 @@ final class Confirmation {
     @Option(names = "--yes", description = "Do not prompt for confirmation. Recommended in scripts.")
     private boolean yes;
 
-    /** Returns whether the operator must confirm. */
-    boolean isOpen() {
-        return !yes;
-    }
-
-    /**
-     * Names both clusters and the effect, and returns once the mirror's name was typed. Without a terminal it prints a warning
-     * and returns: a failover script that was written before the prompt existed must still work in a disaster.
-     *
-     * @param what the command does, such as "stops replication of 2 topics"
-     * @throws io.kmirrord.cli.io.CliException NOT_AGREED
-     */
-    void ask(MirrorVerb verb, String name, Destination destination, String what) {
-        if (yes) {
-            return;
-        }
-        String mirror = verb.mirror;
-        String source = Objects.requireNonNullElse(
-                destination
-                        .read(view -> MirrorSnapshot.definition(view, mirror))
-                        .sourceClusterId(),
-                "unknown (it has never responded)");
-        String effect = name + " " + mirror + " " + what + System.lineSeparator() + "source: cluster " + source
-                + "; destination: cluster " + destination.clusterId();
-        if (!prompt(verb, name, effect)) {
-            verb.note(effect);
-            verb.note("Warning: there is no terminal to prompt on, so " + name
-                    + " proceeds without confirmation. Add --yes to confirm it explicitly in a script.");
-        }
-    }
-
-    /**
-     * Shows the steps, if there are any, and returns once the mirror's name was typed.
-     *
-     * @throws io.kmirrord.cli.io.CliException NOT_AGREED, also without a terminal
-     */
-    void require(MirrorVerb verb, String name, List<String> steps) {
-        String indent = System.lineSeparator() + "  ";
-        if (!yes
-                && !steps.isEmpty()
-                && !prompt(verb, name, name + " " + verb.mirror + " will" + indent + String.join(indent, steps))) {
-            throw CliError.NOT_AGREED.with(name, verb.mirror, "there is no terminal to prompt on");
-        }
-    }
-
-    /**
-     * Shows an effect and has the mirror's name typed. Returns false if there is no terminal.
-     *
-     * @throws io.kmirrord.cli.io.CliException NOT_AGREED
-     */
-    private static boolean prompt(MirrorVerb verb, String name, String effect) {
-        Optional<String> typed =
-                verb.context().terminal().ask(effect + System.lineSeparator() + "Type the mirror's name to continue: ");
-        if (typed.isPresent() && !typed.get().trim().equals(verb.mirror)) {
-            throw CliError.NOT_AGREED.with(name, verb.mirror, "'" + typed.get().trim() + "' is not its name");
-        }
-        return typed.isPresent();
+    Consent consent(Context context) {
+        return new Consent(yes, context.terminal());
     }
 }

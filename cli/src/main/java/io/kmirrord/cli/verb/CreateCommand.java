@@ -2,13 +2,10 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.operation.mirror.MirrorChanges;
 import io.kmirrord.cli.plan.CreatePlan;
 import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statemachine.view.StateView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -75,40 +72,7 @@ final class CreateCommand extends ClusterVerb {
                 settings(),
                 Patterns.withoutReserved(Patterns.parse(includes), options().reserved()),
                 Patterns.parse(excludes));
-        var stamp = context().stamp();
-        var carried = new Change(this, change, "create", mirror, stamp);
-        try (var destination = open(!change.dryRun())) {
-            if (check) {
-                // Before the daemons are troubled.
-                destination.readToEnd(view -> create.decide(view, stamp));
-                var report = new SourceCheckRequest(this, change.timeout())
-                        .run(destination, create.check(), stamp.operationId(), true);
-                if (!report.isOk() && !change.dryRun()) {
-                    note("create " + mirror
-                            + ": nothing was created, because at least one daemon failed the source check");
-                }
-                if (change.dryRun() || !report.isOk()) {
-                    print(report);
-                    return change.dryRun() ? report.exitCode() : ExitCode.REFUSED;
-                }
-                note(report.summary());
-            }
-            new AddressCheck(this).run(destination, List.of(view -> create.decide(view, stamp)));
-            return carried.run(destination, view -> create.decide(view, stamp));
-        } catch (CliException e) {
-            if (change.dryRun() && !check && e.error() == CliError.STATE_TOPIC_MISSING) {
-                var plan = create.decide(new StateView(), stamp);
-                return print(new ChangeReport(
-                        "create",
-                        mirror,
-                        ChangeReport.Phase.DRY_RUN,
-                        plan.steps(),
-                        List.of(),
-                        List.of("the state topic does not exist and would be created first"),
-                        Map.of()));
-            }
-            throw e;
-        }
+        return print(new MirrorChanges(invocation(), change.mode()).create(create, check));
     }
 
     private Map<String, String> settings() {
@@ -123,5 +87,10 @@ final class CreateCommand extends ClusterVerb {
             values.put(key, named);
         });
         return values;
+    }
+
+    @Override
+    String mirror() {
+        return mirror;
     }
 }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.plan.DeletePlan;
+import io.kmirrord.cli.operation.mirror.MirrorChanges;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -23,16 +22,10 @@ final class DeleteCommand extends MirrorVerb {
     @Override
     int run() {
         change.timeout();
-        var stamp = context().stamp();
+
         try (var destination = open(false)) {
-            var names = destination.readToEnd(
-                    view -> MirrorSnapshot.of(view, mirror).topics().keySet());
-            var plan = new DeletePlan(mirror, destination.topics(names));
-            if (!change.dryRun()) {
-                destination.readToEnd(view -> plan.decide(view, stamp));
-                agreement.ask(this, "delete", destination, DeletePlan.FORGETS);
-            }
-            return new Change(this, change, "delete", mirror, stamp).run(destination, view -> plan.decide(view, stamp));
+            return print(
+                    new MirrorChanges(invocation(), change.mode()).delete(destination, agreement.consent(context())));
         }
     }
 }

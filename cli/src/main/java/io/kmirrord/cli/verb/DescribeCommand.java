@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.report.DescribeReport;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.cli.report.SwitchoverReport;
@@ -34,7 +35,7 @@ final class DescribeCommand extends ClusterVerb {
     int run() {
         var patterns = topics.patterns();
         try (var destination = openReadable(mirror)) {
-            var heartbeats = heartbeats(destination);
+            var heartbeats = invocation().heartbeats(destination);
             var mirrors = Snapshot.of(destination, mirror, patterns, heartbeats);
             if (failed) {
                 mirrors = mirrors.stream().map(MirrorReport::onlyFailed).toList();

@@ -4,16 +4,11 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.plan.DesiredStatePlan;
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.failover.DesiredStateRun;
 import io.kmirrord.cli.plan.DesiredStateVerb;
-import io.kmirrord.cli.plan.Plan;
-import io.kmirrord.cli.report.ChangeReport;
-import io.kmirrord.statemachine.assessment.Move;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
 
 /** A verb that changes desired states. */
@@ -30,9 +25,6 @@ class DesiredStateCommand extends MirrorVerb {
     DesiredStateCommand(DesiredStateVerb verb) {
         this.verb = verb;
     }
-
-    /** Called before the change is written; does nothing, as these verbs can be taken back. */
-    void agree(Destination destination, Function<StateView, Plan> decide) {}
 
     boolean awaitsLeaders() {
         return true;
@@ -59,24 +51,16 @@ class DesiredStateCommand extends MirrorVerb {
         return verb == DesiredStateVerb.FAILOVER || verb == DesiredStateVerb.STOP;
     }
 
+    /** Only the commands that stop topics prompt. */
+    Consent consent() {
+        return new Consent(true, context().terminal());
+    }
+
     private int execute() {
-        change.timeout();
-        var plan = new DesiredStatePlan(verb, mirror, topics.patterns());
-        var stamp = context().stamp();
-        try (var destination = openReadable(Optional.of(mirror))) {
-            agree(destination, view -> plan.decide(view, stamp));
-            // The answer may have taken long, and the time of a stop says which records of the source are later than
-            // it.
-            var agreed = stamp.at(context().clock().millis());
-            UnaryOperator<ChangeReport> review = stops()
-                    ? new ForgottenTopics(this, destination, topics.patterns())::addTo
-                    : UnaryOperator.identity();
-            Opening opening = verb.stops()
-                    ? Opening.before(new MoveCheck(
-                            this, destination, mirror, Move.FAILOVER, Snapshot.wanted(topics.patterns()), Set.of()))
-                    : null;
-            return new Change(this, change, verb.toString(), mirror, agreed, awaitsLeaders(), review, opening)
-                    .run(destination, view -> plan.decide(view, agreed));
+        ChangeMode mode = change.mode();
+        DesiredStateRun run = new DesiredStateRun(invocation(), verb, topics.patterns(), mode, awaitsLeaders());
+        try (Destination destination = openReadable(Optional.of(mirror))) {
+            return print(run.carryOut(destination, consent()));
         }
     }
 }

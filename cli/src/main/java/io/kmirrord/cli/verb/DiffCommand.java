@@ -5,6 +5,7 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.report.DiffReport;
 import io.kmirrord.statemachine.codec.DiffCodec;
 import io.kmirrord.statemachine.diff.Subject;
@@ -51,13 +52,17 @@ final class DiffCommand extends MirrorVerb {
         var subjects = EnumSet.copyOf(only).stream().map(Subject::toString).toList();
         var patterns = topics.patterns();
         try (var destination = open(false)) {
-            Requests requests = new Requests(this, destination, mirror, wait);
+            Requests requests = new Requests(invocation(), destination, mirror, wait);
             long expiresMs = requests.expiresMs();
             var unused = destination.readToEnd(view -> MirrorSnapshot.definition(view, mirror));
             RecordKey.Request key = requests.send(
                     stamp.operationId(), new DaemonRequest.DiffRequest(patterns.texts(), subjects, expiresMs));
             var outcome = requests.require(
-                    VERB, waiter(destination, wait, "nothing was changed"), key, expiresMs, message -> List.of());
+                    VERB,
+                    invocation().waiter(destination, wait, "nothing was changed"),
+                    key,
+                    expiresMs,
+                    message -> List.of());
             // As large as a record may be, and of no use to anybody else.
             requests.remove(List.of(new RecordKey.RequestOutcome(mirror, key.requestId())));
             if (!outcome.done()) {

@@ -3,6 +3,9 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.operation.Change;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.plan.EndDrillPlan;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
@@ -60,20 +63,22 @@ final class EndDrillCommand extends MirrorVerb {
             if (change.dryRun()) {
                 return print(preview(destination, plan));
             }
-            if (agreement.isOpen() && !plan.stopped().isEmpty()) {
+            Consent consent = agreement.consent(context());
+            if (consent.isOpen() && !plan.stopped().isEmpty()) {
                 ChangeReport preview = preview(destination, plan);
-                agreement.require(
-                        this,
+                consent.require(
+                        invocation(),
                         VERB,
                         Stream.concat(preview.steps().stream(), preview.notes().stream())
                                 .toList());
             }
-            return end(destination, plan);
+            return print(end(destination, plan));
         }
     }
 
     private StartRun newRun(Destination destination) {
-        return new StartRun(new Change(this, change, VERB, mirror, context().stamp()), destination);
+        return new StartRun(
+                new Change(invocation(), change.mode(), VERB, mirror, context().stamp()), destination);
     }
 
     private StartRequestPlan start(StartRun run, EndDrillPlan plan) {
@@ -103,18 +108,19 @@ final class EndDrillCommand extends MirrorVerb {
             return report;
         }
         StartRun run = newRun(destination);
-        ChangeReport start = StartCommand.withoutEmptyDetails(run.preview(start(run, plan)));
+        ChangeReport start = StartRun.withoutEmptyDetails(run.preview(start(run, plan)));
         Map<String, String> details = new TreeMap<>(start.details());
         details.remove(DaemonRequest.StartPreview.TAKEN_OVER);
         return report.with(start.notes(), details);
     }
 
-    private int end(Destination destination, EndDrillPlan plan) {
+    private ChangeReport end(Destination destination, EndDrillPlan plan) {
         StartRun run = newRun(destination);
         Runnable finish = () -> {
             run.restore(plan.restore());
             Stamp stamp = context().stamp();
-            new Change(this, change, VERB, mirror, stamp).settle(destination, view -> plan.finish(stamp));
+            new Change(invocation(), change.mode(), VERB, mirror, stamp)
+                    .settle(destination, view -> plan.finish(stamp));
         };
         if (!plan.stopped().isEmpty()) {
             return run.start(start(run, plan), plan.started(), finish);

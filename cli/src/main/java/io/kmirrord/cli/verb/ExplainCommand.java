@@ -2,6 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.report.Explanation;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -26,8 +27,11 @@ final class ExplainCommand extends ClusterVerb {
     @Override
     int run() {
         try (var destination = openReadable(Optional.empty())) {
-            var mirrors =
-                    Snapshot.of(destination, Optional.empty(), Patterns.parse(List.of()), heartbeats(destination));
+            var mirrors = Snapshot.of(
+                    destination,
+                    Optional.empty(),
+                    Patterns.parse(List.of()),
+                    invocation().heartbeats(destination));
             var explanation = Explanation.of(
                     name,
                     mirrors,

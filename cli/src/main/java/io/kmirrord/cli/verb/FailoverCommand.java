@@ -3,13 +3,12 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.failover.ConsistentRun;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
-import io.kmirrord.cli.plan.Plan;
-import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -68,17 +67,18 @@ final class FailoverCommand extends StopCommand {
         Duration timeout = change.timeout();
         ConsistentPlan plan = scope.plan(mirror, topics.patterns(), confirmedLoss);
         try (Destination destination = openReadable(Optional.of(mirror))) {
-            ConsistentRun run = new ConsistentRun(this, destination, plan, timeout, drill);
-            return change.dryRun() ? print(run.preview()) : run.carryOut(change, agreement);
+            ConsistentRun run = new ConsistentRun(invocation(), destination, plan, timeout, drill);
+            return print(change.dryRun() ? run.preview() : run.carryOut(change.mode(), consent()));
         }
     }
 
     @Override
-    void agree(Destination destination, Function<StateView, Plan> decide) {
+    Consent consent() {
         if (confirm.isEmpty()) {
-            super.agree(destination, decide);
+            return super.consent();
         } else if (confirm.get().equals(mirror)) {
             note("Warning: --confirm is deprecated and no longer lowers min.insync.replicas. Use --yes instead.");
+            return new Consent(true, context().terminal());
         } else {
             throw CliError.NOT_AGREED.withRemedy(
                     "check which mirror you want to fail over, then retry with --yes instead of --confirm",

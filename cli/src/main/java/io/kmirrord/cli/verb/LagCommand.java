@@ -3,6 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.report.LagReport;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,7 +40,11 @@ final class LagCommand extends MirrorVerb {
         var pause = watch.map(Durations::parse);
         try (var destination = openReadable(Optional.of(mirror))) {
             do {
-                var report = Snapshot.of(destination, Optional.of(mirror), patterns, heartbeats(destination))
+                var report = Snapshot.of(
+                                destination,
+                                Optional.of(mirror),
+                                patterns,
+                                invocation().heartbeats(destination))
                         .get(0);
                 print(LagReport.of(report, context().clock().millis()));
             } while (pause.isPresent() && again(pause.get()));

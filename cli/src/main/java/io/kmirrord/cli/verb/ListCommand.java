@@ -3,6 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.report.ListReport;
 import io.kmirrord.cli.report.RpoLimitsReport;
 import io.kmirrord.cli.report.SwitchoverReport;
@@ -16,7 +17,7 @@ final class ListCommand extends ClusterVerb {
     @Override
     int run() {
         try (var destination = openReadable(Optional.empty())) {
-            Heartbeats heartbeats = heartbeats(destination);
+            Heartbeats heartbeats = invocation().heartbeats(destination);
             var mirrors = Snapshot.withoutRates(destination, heartbeats);
             print(ListReport.of(
                     mirrors,

@@ -7,4 +7,9 @@ import picocli.CommandLine.Parameters;
 abstract class MirrorVerb extends ClusterVerb {
     @Parameters(index = "0", paramLabel = "MIRROR", description = "Name of the mirror.")
     String mirror = "";
+
+    @Override
+    final String mirror() {
+        return mirror;
+    }
 }

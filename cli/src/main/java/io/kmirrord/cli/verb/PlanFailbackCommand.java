@@ -5,6 +5,8 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.failback.ClusterPair;
+import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.FailbackReport;
@@ -44,7 +46,7 @@ final class PlanFailbackCommand extends StartCommand {
         given(OF_START).ifPresent(option -> {
             throw CliError.CONTRADICTION.with("--cluster", option);
         });
-        try (ClusterPair pair = new ClusterPair(this, clusters.peer)) {
+        try (ClusterPair pair = new ClusterPair(invocation(), clusters.peer)) {
             FailbackPlan plan = pair.failback(topics.patterns(), clusters.source);
             return print(plan.preview(clusters.consent(confirmedLoss))
                     .withFindings(pair.requireUnblocked(plan.direction(), clusters.accept.names())));
@@ -74,7 +76,7 @@ final class PlanFailbackCommand extends StartCommand {
         List<String> takenOver = reported == null ? stopped : StartRun.names(reported);
         return print(
                 takenOver.isEmpty()
-                        ? withoutEmptyDetails(report)
+                        ? StartRun.withoutEmptyDetails(report)
                         : FailbackReport.of(
                                 mirror,
                                 takenOver,

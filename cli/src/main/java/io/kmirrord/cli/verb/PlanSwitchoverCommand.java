@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.failback.ClusterPair;
+import io.kmirrord.cli.operation.switchover.SwitchoverRun;
 import io.kmirrord.statetopic.TopicPatterns;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,8 +32,9 @@ final class PlanSwitchoverCommand extends MirrorVerb {
     @Override
     int run() {
         TopicPatterns patterns = topics.patterns();
-        try (ClusterPair pair = new ClusterPair(this, clusters.peer)) {
-            return new SwitchoverRun(this, pair, clusters, patterns, new ChangeOptions()).preview(prepare);
+        try (ClusterPair pair = new ClusterPair(invocation(), clusters.peer)) {
+            return print(new SwitchoverRun(invocation(), pair, clusters.request(), patterns, ChangeMode.DEFAULT)
+                    .preview(prepare));
         }
     }
 }

@@ -1,29 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.bridge.rpo.Limit;
-import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.plan.DesiredStatePlan;
-import io.kmirrord.cli.plan.Texts;
-import io.kmirrord.cli.report.ChangeReport;
-import io.kmirrord.cli.rpo.SourceLimits;
-import io.kmirrord.cli.verb.HoldRequests.Quorum;
-import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RpoLimit;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.TopicPatterns;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.rpo.RpoReleaseRun;
+import io.kmirrord.cli.operation.rpo.RpoRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,7 +16,6 @@ import picocli.CommandLine.Option;
             "Prompts for confirmation; a script must pass --yes."
         })
 final class RpoReleaseCommand extends RpoVerb {
-    private static final String VERB = "rpo release";
 
     @Option(
             names = "--force",
@@ -44,116 +23,8 @@ final class RpoReleaseCommand extends RpoVerb {
                     "Run on the source alone, with its topic names. Until the destination reaches the source again, a failover reports a bound that does not hold.")
     private boolean force;
 
-    RpoReleaseCommand() {
-        super(VERB);
-    }
-
     @Override
-    ChangeReport change(TopicPatterns patterns, Duration timeout) {
-        if (!force) {
-            try (ClusterPair pair = new ClusterPair(this, peer)) {
-                return onBoth(pair, patterns, timeout);
-            }
-        }
-        if (peer.isPresent()) {
-            throw CliError.CONTRADICTION.with("--force", "--peer");
-        }
-        try (Destination source = openReadable(Optional.of(mirror))) {
-            return onSource(new RpoRequests(this, source, "source", timeout), patterns);
-        }
-    }
-
-    private ChangeReport onBoth(ClusterPair pair, TopicPatterns patterns, Duration timeout) {
-        MirrorSnapshot facts = mirrorOf(pair);
-        Destination here = pair.here().change(opened -> opened);
-        List<StateView.DesiredTopic> selected = DesiredStatePlan.matching(facts, patterns);
-        Map<String, RpoLimit> records = here.readToEnd(view -> view.rpoLimits(mirror));
-        records.keySet().removeIf(topic -> !patterns.isEmpty() && !patterns.matches(topic));
-        // Read before the proof is withdrawn: if the source is lost, the failover still needs it.
-        RpoRequests source = new RpoRequests(this, pair.peer().change(opened -> opened), "source", timeout);
-        SourceLimits present = source.read(Quorum.ANY);
-        Set<String> names = new TreeSet<>(records.keySet());
-        List<SourceLimits.Topic> stored = new ArrayList<>();
-        for (SourceLimits.Topic one : present.topics()) {
-            String name = facts.topicNames().local(one.name()).orElse(one.name());
-            if (one.limit().belongsTo(mirror, here.clusterId()) && (patterns.isEmpty() || patterns.matches(name))) {
-                if (one.limit().isEnforced()
-                        && selected.stream()
-                                .anyMatch(topic -> topic.topic().equals(name) && topic.state() == Desired.STOPPED)) {
-                    throw CliError.RPO_FAILED.withRemedy(
-                            "run `mirrorctl failback " + mirror
-                                    + "`, or select other topics. To make the topic writable on both clusters, add --force and run the command on the source",
-                            VERB,
-                            mirror,
-                            effect,
-                            "topic " + name + " is writable on the destination, and its limit keeps the source closed");
-                }
-                stored.add(one);
-                names.add(name);
-            }
-        }
-        if (names.isEmpty()) {
-            return report(List.of(), List.of(), Map.of());
-        }
-        List<String> steps = List.of("remove the RPO limit of " + Texts.some(names));
-        agreement.require(this, VERB, steps);
-        recorded(here, names, Map.of(), () -> {
-            effect = "the limit is no longer proven, but the source may still enforce it";
-            // The records stay until the source has released, because the confirmations end with them.
-            store(here, records, false);
-            release(source, present, stored);
-            here.write(records.keySet().stream()
-                    .map(topic -> new StateRecord(new RecordKey.RpoLimit(mirror, topic), null))
-                    .toList());
-        });
-        return report(steps, List.of(), Map.of("released", String.join(",", names)));
-    }
-
-    private ChangeReport onSource(RpoRequests source, TopicPatterns patterns) {
-        SourceLimits present = source.read(Quorum.ANY);
-        List<SourceLimits.Topic> stored = present.topics().stream()
-                .filter(one -> patterns.isEmpty() || patterns.matches(one.name()))
-                .toList();
-        List<String> names = stored.stream().map(SourceLimits.Topic::name).toList();
-        List<String> unmatched = patterns.unmatchedBy(names);
-        // With a wrong cluster or name, "nothing to do" would suggest that the outage is over.
-        if (names.isEmpty() || !unmatched.isEmpty()) {
-            throw CliError.RPO_FAILED.withRemedy(
-                    "unless it is already released, run the command on the mirror's source, where `mirrorctl list` names the topics that reject writes",
-                    VERB,
-                    mirror,
-                    effect,
-                    "this cluster has no RPO limit of that mirror"
-                            + (unmatched.isEmpty() ? "" : " for " + Texts.some(unmatched)));
-        }
-        List<String> steps =
-                List.of("remove the RPO limit of " + Texts.some(names) + " without telling the destination (cluster "
-                        + Texts.some(stored.stream()
-                                .map(one -> one.limit().destination())
-                                .distinct()
-                                .toList())
-                        + "); if it was failed over, both clusters accept writes");
-        agreement.require(this, VERB, steps);
-        recorded(source.cluster(), names, Map.of(), () -> {
-            effect = "the source may still enforce the limit";
-            release(source, present, stored);
-        });
-        return report(
-                steps,
-                List.of(
-                        "warning: until the destination reaches this cluster again, a failover reports a bound that does not hold"),
-                Map.of("released", String.join(",", names)));
-    }
-
-    /** One daemon is enough, so that a dead one cannot keep the source closed. */
-    private void release(RpoRequests source, SourceLimits present, List<SourceLimits.Topic> stored) {
-        long attempt = present.nextAttempt(context().clock().millis());
-        stored.stream()
-                .collect(Collectors.groupingBy(
-                        one -> one.limit().destination(),
-                        Collectors.mapping(SourceLimits.Topic::id, Collectors.toList())))
-                .forEach((destination, ids) ->
-                        source.put(ids, Limit.released(attempt, mirror, destination), Quorum.ANY));
-        effect = "the source has released the limit";
+    RpoRun operation(Consent consent) {
+        return new RpoReleaseRun(invocation(), peer, consent, force);
     }
 }

@@ -4,6 +4,7 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.plan.PrunePlan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.progress.ProgressLines;
@@ -59,7 +60,7 @@ final class SalvagePruneCommand extends MirrorVerb {
         var stamp = context().stamp();
         checkArguments();
         try (var destination = open(false)) {
-            var plan = plan(stamp, daemonsNowMs(destination));
+            var plan = plan(stamp, invocation().daemonsNowMs(destination));
             var decision = destination.readToEnd(view -> plan.decide(view, stamp));
             if (change.dryRun()) {
                 return print(report(decision, (key, request) -> new Answer(Result.WOULD_DELETE, Map.of(), "")));
@@ -105,16 +106,16 @@ final class SalvagePruneCommand extends MirrorVerb {
     private record Answer(Result result, Map<String, String> problems, String reason) {}
 
     private PruneReport await(Destination destination, PrunePlan.Decision decision) {
-        ProgressLines progress = progress(VERB + " " + mirror + ": ");
+        ProgressLines progress = invocation().progress(VERB + " " + mirror + ": ");
         var waiter = new Waiter(
                 destination, context().clock(), change.timeout(), true, progress, "the daemons continue deleting");
-        Requests requests = new Requests(this, destination, mirror, change.timeout());
+        Requests requests = new Requests(invocation(), destination, mirror, change.timeout());
         return report(decision, (key, request) -> {
             var node = request.nodeId();
             progress.update("waiting for the daemon on node " + node);
             var outcome = requests.await(waiter, key);
             if (outcome.isEmpty()) {
-                var problem = heartbeats(destination).problem(node);
+                var problem = invocation().heartbeats(destination).problem(node);
                 return new Answer(
                         Result.NO_ANSWER,
                         Map.of(),

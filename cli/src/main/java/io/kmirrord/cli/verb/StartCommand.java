@@ -2,13 +2,12 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.operation.Change;
+import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.StartRequestPlan;
-import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.ToIntBiFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,8 +72,8 @@ class StartCommand extends MirrorVerb {
 
     @Override
     int run() {
-        return withStart((run, start) ->
-                change.dryRun() ? print(withoutEmptyDetails(run.preview(start))) : run.start(start, List.of()));
+        return withStart((run, start) -> print(
+                change.dryRun() ? StartRun.withoutEmptyDetails(run.preview(start)) : run.start(start, List.of())));
     }
 
     /** Opens the destination, and passes on the start that the options describe. */
@@ -84,7 +83,7 @@ class StartCommand extends MirrorVerb {
         var includes = Patterns.withoutReserved(topics.patterns(), options().reserved());
         var excluded = Patterns.parse(excludes);
         try (var destination = open(false)) {
-            var run = new StartRun(new Change(this, change, "start", mirror, stamp), destination);
+            var run = new StartRun(new Change(invocation(), change.mode(), "start", mirror, stamp), destination);
             var start = new StartRequestPlan(
                     mirror,
                     includes,
@@ -106,18 +105,5 @@ class StartCommand extends MirrorVerb {
             case "latest" -> DaemonRequest.StartRequest.LATEST;
             default -> Durations.past(from, nowMs);
         };
-    }
-
-    static ChangeReport withoutEmptyDetails(ChangeReport report) {
-        Map<String, String> details = new TreeMap<>(report.details());
-        details.values().removeIf(String::isEmpty);
-        return new ChangeReport(
-                report.verb(),
-                report.mirror(),
-                report.phase(),
-                report.steps(),
-                report.partitions(),
-                report.notes(),
-                details);
     }
 }

@@ -2,6 +2,9 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.operation.failback.ClusterPair;
+import io.kmirrord.cli.operation.switchover.SwitchoverAbort;
+import io.kmirrord.cli.operation.switchover.SwitchoverRun;
 import io.kmirrord.statetopic.TopicPatterns;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +20,7 @@ import picocli.CommandLine.Option;
             "If the command is interrupted, run it again. Prompts for confirmation; a script must pass --yes."
         })
 final class SwitchoverCommand extends MirrorVerb {
-    static final String VERB = "switchover";
+    static final String VERB = SwitchoverRun.VERB;
 
     @Mixin
     private SwitchoverOptions clusters = new SwitchoverOptions();
@@ -53,12 +56,13 @@ final class SwitchoverCommand extends MirrorVerb {
         if (abort && !patterns.isEmpty()) {
             throw CliError.CONTRADICTION.with("--abort", "--topics");
         }
-        try (ClusterPair pair = new ClusterPair(this, clusters.peer)) {
+        try (ClusterPair pair = new ClusterPair(invocation(), clusters.peer)) {
             if (abort) {
-                return new SwitchoverAbort(this, pair, change, agreement).run(force);
+                return print(new SwitchoverAbort(invocation(), pair, change.mode(), agreement.consent(context()))
+                        .run(force));
             }
-            SwitchoverRun run = new SwitchoverRun(this, pair, clusters, patterns, change);
-            return change.dryRun() ? run.preview(false) : run.carryOut(agreement);
+            SwitchoverRun run = new SwitchoverRun(invocation(), pair, clusters.request(), patterns, change.mode());
+            return print(change.dryRun() ? run.preview(false) : run.carryOut(agreement.consent(context())));
         }
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.statetopic.TopicPatterns;
+import io.kmirrord.cli.operation.switchover.SwitchoverRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,22 +46,7 @@ final class SwitchoverOptions {
     @Mixin
     AcceptOption accept = new AcceptOption();
 
-    /** Returns the options as words of a command line. */
-    List<String> words(TopicPatterns topics) {
-        List<String> words = new ArrayList<>();
-        peer.ifPresent(name -> words.addAll(List.of("--peer", name)));
-        source.ifPresent(profile -> words.addAll(List.of("--source", profile)));
-        if (!topics.isEmpty()) {
-            words.addAll(List.of("--topics", String.join(",", topics.texts())));
-        }
-        listeners.forEach(name -> words.addAll(List.of("--move-listener", name)));
-        principals.forEach(name -> words.addAll(List.of("--move-principal", name)));
-        if (confirmConsumers) {
-            words.add("--confirm-consumers");
-        }
-        if (!accept.names().isEmpty()) {
-            words.addAll(List.of("--accept", String.join(",", accept.names())));
-        }
-        return words;
+    SwitchoverRequest request() {
+        return new SwitchoverRequest(peer, source, listeners, principals, confirmConsumers, accept.names());
     }
 }

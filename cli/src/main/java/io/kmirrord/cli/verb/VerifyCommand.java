@@ -86,9 +86,12 @@ final class VerifyCommand extends MirrorVerb {
                 var seen = destination.readToEnd(this::read);
                 var here = here(destination, seen);
                 return print(VerifyReport.of(
-                        mirror, seen.partitions(patterns, seen::requestedMs, here, heartbeats(destination))));
+                        mirror,
+                        seen.partitions(
+                                patterns, seen::requestedMs, here, invocation().heartbeats(destination))));
             }
-            var plan = new VerifyRequestPlan(mirror, patterns, rate, daemonsNowMs(destination));
+            var plan =
+                    new VerifyRequestPlan(mirror, patterns, rate, invocation().daemonsNowMs(destination));
             var request =
                     destination.readToEnd(view -> plan.decide(view, context().stamp()));
             destination.write(List.of(request));
@@ -119,7 +122,7 @@ final class VerifyCommand extends MirrorVerb {
     record Said(String mirror, String message) {}
 
     private List<VerifiedPartition> await(Destination destination, VerifyRequestPlan plan, Duration wait) {
-        ProgressLines progress = progress("verify " + mirror + ": ");
+        ProgressLines progress = invocation().progress("verify " + mirror + ": ");
         var waiter = new Waiter(
                 destination,
                 context().clock(),
@@ -133,7 +136,11 @@ final class VerifyCommand extends MirrorVerb {
                 () -> {
                     var partitions = destination
                             .read(this::read)
-                            .partitions(plan.patterns(), topic -> plan.atMs(), here, heartbeats(destination));
+                            .partitions(
+                                    plan.patterns(),
+                                    topic -> plan.atMs(),
+                                    here,
+                                    invocation().heartbeats(destination));
                     var done = partitions.stream()
                             .filter(VerifiedPartition::isOver)
                             .count();

@@ -12,9 +12,10 @@ import io.kmirrord.cli.fake.FakeStateTopic;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Console;
+import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.Requests.Cleanup;
 import io.kmirrord.cli.plan.Operator;
 import io.kmirrord.cli.progress.Waiter;
-import io.kmirrord.cli.verb.Requests.Cleanup;
 import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -83,11 +84,11 @@ final class RequestsTest {
     }
 
     private Requests requests(Duration timeout) {
-        return new Requests(verb, destination, "west", timeout);
+        return new Requests(verb.invocation(), destination, "west", timeout);
     }
 
     private Waiter waiter(Duration timeout) {
-        return verb.waiter(destination, timeout, "nothing was changed");
+        return verb.invocation().waiter(destination, timeout, "nothing was changed");
     }
 
     private static StateRecord outcome(String id, Outcome outcome) {
@@ -203,7 +204,7 @@ final class RequestsTest {
         Duration timeout = Duration.ofMillis(1);
         state.lose(record -> record.value() == null);
         assertThatThrownBy(() -> call(requests(timeout), Cleanup.REQUEST)).isInstanceOf(CliException.class);
-        assertThat(call(new Requests(verb, destination, "west", timeout, true), Cleanup.REQUEST))
+        assertThat(call(new Requests(verb.invocation(), destination, "west", timeout, true), Cleanup.REQUEST))
                 .isEmpty();
     }
 }

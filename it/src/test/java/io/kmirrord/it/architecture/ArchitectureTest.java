@@ -112,6 +112,17 @@ final class ArchitectureTest {
             .because("only the daemon on a broker's host uses the bridge socket");
 
     @ArchTest
+    static final ArchRule operationsDoNotKnowTheCommandLine = noClasses()
+            .that()
+            .resideInAnyPackage("io.kmirrord.cli.operation..", "io.kmirrord.cli.server..")
+            .and()
+            .haveSimpleNameNotEndingWith("Test")
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("picocli..", "io.kmirrord.cli.verb..")
+                    .or(JavaClass.Predicates.simpleName("Console")))
+            .because("commands parse and print; operations take values and return reports");
+
+    @ArchTest
     static final ArchRule nobodySleeps = noClasses()
             .should()
             .callMethod(Thread.class, "sleep", long.class)

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.plan.CutDetails;
+import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.progress.GoalCheck;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.ChangeReport.Phase;
+import io.kmirrord.cli.report.HistoryReport;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out a plan: writes it, waits for the partitions, and records the result. For one thread.
+ *
+ * @param awaitsLeaders whether partitions without a leader are waited for
+ * @param review completes the report of a change before it is recorded
+ * @param opening null unless the change stops topics
+ */
+public record Change(
+        Invocation call,
+        ChangeMode options,
+        String name,
+        String mirror,
+        Stamp stamp,
+        boolean awaitsLeaders,
+        UnaryOperator<ChangeReport> review,
+        @Nullable Opening opening) {
+    public Change(
+            Invocation call,
+            ChangeMode options,
+            String name,
+            String mirror,
+            Stamp stamp,
+            UnaryOperator<ChangeReport> review) {
+        this(call, options, name, mirror, stamp, true, review, null);
+    }
+
+    public Change(Invocation call, ChangeMode options, String name, String mirror, Stamp stamp) {
+        this(call, options, name, mirror, stamp, UnaryOperator.identity());
+    }
+
+    /** Decides on the newest view, writes what has nothing to wait for, and returns the plan. */
+    public Plan settle(Destination destination, Function<StateView, Plan> decide) {
+        var plan = destination.readToEnd(decide);
+        write(destination, plan);
+        record(destination, plan, report(plan, Phase.ENDED, List.of(), Map.of()), Map.of());
+        return plan;
+    }
+
+    /** Decides on the newest view, and carries it out. */
+    public ChangeReport run(Destination destination, Function<StateView, Plan> decide) {
+        var plan = destination.readToEnd(decide);
+        if (options.dryRun()) {
+            return unawaited(plan, Phase.DRY_RUN, Map.of()).report();
+        }
+        write(destination, plan);
+        if (!options.waits()) {
+            return acknowledged(destination, plan, Map.of());
+        }
+        return await(destination, plan, waiter(destination), Map.of(), List.of());
+    }
+
+    public Waiter waiter(Destination destination) {
+        return waiter(
+                destination,
+                "the operation continues in the background; run `mirrorctl describe " + mirror
+                        + "` to see its progress");
+    }
+
+    /** Starts a wait; {@code goesOn} is said if the operator interrupts it. */
+    public Waiter waiter(Destination destination, String goesOn) {
+        return new Waiter(
+                destination,
+                call.clock(),
+                options.timeout(),
+                awaitsLeaders,
+                call.progress(name + " " + mirror + ": "),
+                goesOn);
+    }
+
+    /** Writes the plan, and makes sure that no other command's revision of the mirror won over it. */
+    public void write(Destination destination, Plan plan) {
+        destination.write(plan.records());
+        var overtaken = destination.readToEnd(view -> plan.records().stream()
+                .filter(record -> record.key() instanceof RecordKey.Mirror)
+                .anyMatch(record -> !isNewest(view, (RecordValue.Mirror) Objects.requireNonNull(record.value()))));
+        if (overtaken) {
+            throw destination.failed(
+                    CliError.OVERTAKEN.with(mirror), List.of(notDone("superseded by a concurrent command")));
+        }
+    }
+
+    private boolean isNewest(StateView view, RecordValue.Mirror written) {
+        var present = view.mirror(mirror);
+        return written.deleted() ? present.isEmpty() : present.equals(Optional.of(written));
+    }
+
+    public ChangeReport acknowledged(Destination destination, Plan plan, Map<String, String> details) {
+        Opening.Result written = unawaited(plan, Phase.ACKNOWLEDGED, details);
+        return finish(destination, plan, written.report(), written.recorded());
+    }
+
+    /**
+     * Waits for the goals of a plan that was written.
+     *
+     * @param settled what is known without waiting
+     */
+    public ChangeReport await(
+            Destination destination,
+            Plan plan,
+            Waiter waiter,
+            Map<String, String> details,
+            List<PartitionResult> settled) {
+        List<PartitionResult> results = new ArrayList<>(settled);
+        if (!plan.goals().isEmpty()) {
+            results.addAll(waiter.results(mirror, plan.goals()));
+        }
+        return complete(destination, plan, details, results);
+    }
+
+    /** Records the result of a wait, and returns its report. */
+    public ChangeReport complete(
+            Destination destination, Plan plan, Map<String, String> details, List<PartitionResult> results) {
+        var phase = GoalCheck.ended(results) ? Phase.ENDED : Phase.OUT_OF_TIME;
+        var shown = new TreeMap<>(details);
+        var recorded = new TreeMap<String, String>();
+        if (CutDetails.concern(plan.goals())) {
+            var cut = destination.read(view -> CutDetails.of(MirrorSnapshot.of(view, mirror), plan.goals()));
+            recorded.putAll(cut.details());
+            if (cut.cuts() > 0) {
+                shown.put(CutDetails.RECORDS, cut.summary(mirror));
+            }
+        }
+        ChangeReport report = report(plan, phase, results, shown);
+        if (opening != null) {
+            Opening.Result opened = opening.review(report, plan.goals(), options.timeout(), awaitsLeaders);
+            report = opened.report();
+            recorded.putAll(opened.recorded());
+        }
+        ChangeReport reviewed = review.apply(report);
+        for (String key : List.of(ChangeReport.LEFT_BEHIND, ChangeReport.RECOVERY_POINT, ChangeReport.NOT_CONSISTENT)) {
+            Optional.ofNullable(reviewed.details().get(key)).ifPresent(value -> recorded.put(key, value));
+        }
+        return finish(destination, plan, reviewed, recorded);
+    }
+
+    private ChangeReport finish(Destination destination, Plan plan, ChangeReport report, Map<String, String> details) {
+        try {
+            record(destination, plan, report, details);
+        } catch (CliException e) {
+            call.note(name + " " + mirror + ": failed to record this result in the history: " + e.getMessage());
+        }
+        return report;
+    }
+
+    private void record(Destination destination, Plan plan, ChangeReport report, Map<String, String> details) {
+        if (!plan.records().isEmpty()) {
+            var at = call.clock().millis();
+            destination.write(List.of(stamp.outcome(mirror, report.exitCode() == 0, report.summary(), at, details)));
+        }
+    }
+
+    /** Returns the record of an operation that was not done. */
+    public StateRecord notDone(String message) {
+        return stamp.outcome(mirror, false, message, call.clock().millis(), Map.of());
+    }
+
+    /** Records that the coordinator rejected the operation, if that is possible. Returns the error, to be thrown. */
+    public CliException rejected(Destination destination, CliException error, String reason) {
+        Map<String, String> details = Map.of(
+                HistoryReport.REJECTED, Objects.requireNonNull(error.error()).number());
+        return destination.failed(
+                error, List.of(stamp.outcome(mirror, false, reason, call.clock().millis(), details)));
+    }
+
+    private Opening.Result unawaited(Plan plan, Phase phase, Map<String, String> details) {
+        ChangeReport report = report(plan, phase, List.of(), details);
+        return opening == null ? new Opening.Result(report, Map.of()) : opening.preview(report);
+    }
+
+    private ChangeReport report(Plan plan, Phase phase, List<PartitionResult> results, Map<String, String> details) {
+        return new ChangeReport(name, mirror, phase, plan.steps(), results, plan.notes(), details);
+    }
+}

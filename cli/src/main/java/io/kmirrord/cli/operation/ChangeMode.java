@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation;
+
+import java.time.Duration;
+
+/**
+ * How a change is carried out. Immutable.
+ *
+ * @param timeout of each wait
+ * @param waits whether to wait for the partitions after the desired state is written
+ */
+public record ChangeMode(Duration timeout, boolean waits, boolean dryRun) {
+    public static final ChangeMode DEFAULT = new ChangeMode(Duration.ofSeconds(60), true, false);
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Terminal;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Obtains the operator's confirmation of an operation that cannot be undone. Immutable.
+ *
+ * @param yes whether it was given in advance
+ */
+public record Consent(boolean yes, Terminal terminal) {
+    /** Returns whether the operator must confirm. */
+    public boolean isOpen() {
+        return !yes;
+    }
+
+    /**
+     * Names both clusters and the effect, and returns once the mirror's name was typed. Without a terminal it prints a warning
+     * and returns: a failover script that was written before the prompt existed must still work in a disaster.
+     *
+     * @param what the command does, such as "stops replication of 2 topics"
+     * @throws io.kmirrord.cli.io.CliException NOT_AGREED
+     */
+    public void ask(Invocation call, String name, Destination destination, String what) {
+        if (yes) {
+            return;
+        }
+        String mirror = call.mirror();
+        String source = Objects.requireNonNullElse(
+                destination
+                        .read(view -> MirrorSnapshot.definition(view, mirror))
+                        .sourceClusterId(),
+                "unknown (it has never responded)");
+        String effect = name + " " + mirror + " " + what + System.lineSeparator() + "source: cluster " + source
+                + "; destination: cluster " + destination.clusterId();
+        if (!prompt(call, name, effect)) {
+            call.note(effect);
+            call.note("Warning: there is no terminal to prompt on, so " + name
+                    + " proceeds without confirmation. Add --yes to confirm it explicitly in a script.");
+        }
+    }
+
+    /**
+     * Shows the steps, if there are any, and returns once the mirror's name was typed.
+     *
+     * @throws io.kmirrord.cli.io.CliException NOT_AGREED, also without a terminal
+     */
+    public void require(Invocation call, String name, List<String> steps) {
+        String indent = System.lineSeparator() + "  ";
+        if (!yes
+                && !steps.isEmpty()
+                && !prompt(call, name, name + " " + call.mirror() + " will" + indent + String.join(indent, steps))) {
+            throw CliError.NOT_AGREED.with(name, call.mirror(), "there is no terminal to prompt on");
+        }
+    }
+
+    /**
+     * Shows an effect and has the mirror's name typed. Returns false if there is no terminal.
+     *
+     * @throws io.kmirrord.cli.io.CliException NOT_AGREED
+     */
+    private boolean prompt(Invocation call, String name, String effect) {
+        Optional<String> typed = terminal.ask(effect + System.lineSeparator() + "Type the mirror's name to continue: ");
+        if (typed.isPresent() && !typed.get().trim().equals(call.mirror())) {
+            throw CliError.NOT_AGREED.with(
+                    name, call.mirror(), "'" + typed.get().trim() + "' is not its name");
+        }
+        return typed.isPresent();
+    }
+}

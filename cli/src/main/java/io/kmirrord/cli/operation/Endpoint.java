@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation;
+
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.statetopic.StateTopicConfig;
+import java.util.Optional;
+
+/** How to connect to a cluster. The methods throw a {@code CliException} if its definition cannot be used. */
+public interface Endpoint {
+    /** Returns its name among the named clusters, if it has one. */
+    Optional<String> name();
+
+    StateTopicConfig config();
+
+    /** Returns the failure, with a remedy that refers to this cluster. */
+    CliException naming(CliException failure);
+
+    /** Returns another named cluster. */
+    Endpoint peer(String name);
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.cluster.Destinations;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.progress.ProgressLines;
+import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.statemachine.view.StateView;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The context of one operation. For one thread.
+ *
+ * @param mirror empty if the operation is not about one mirror
+ * @param stamps a new id at each call, with the time and the operator
+ * @param notes receives progress and warnings
+ * @param interactive whether a terminal shows the notes
+ */
+public record Invocation(
+        String mirror,
+        Endpoint cluster,
+        Destinations destinations,
+        Clock clock,
+        Supplier<Stamp> stamps,
+        Consumer<String> notes,
+        boolean interactive) {
+    /** More than clocks of hosts differ by: beyond it a heartbeat is of a host without a clock. */
+    private static final long CLOCKS_MS = 3_600_000;
+
+    public Stamp stamp() {
+        return stamps.get();
+    }
+
+    public void note(String line) {
+        notes.accept(line);
+    }
+
+    /** Opens the state topic; with {@code create}, a missing one is created. */
+    public Destination open(boolean create) {
+        return open(cluster, create);
+    }
+
+    /** Opens the state topic of another cluster. */
+    public Destination open(Endpoint other, boolean create) {
+        Destination destination = destinations.open(other.config(), create, clock);
+        noteIdleDaemons(destination);
+        return destination;
+    }
+
+    /** Says which daemons would not carry out what is requested. */
+    private void noteIdleDaemons(Destination destination) {
+        var idle = new TreeMap<String, Integer>();
+        destination
+                .read(StateView::heartbeats)
+                .forEach((node, heartbeat) -> idle.merge(heartbeat.problem(), node, Math::min));
+        idle.remove("");
+        idle.forEach((problem, node) -> note("the daemon on node " + node + " is inactive: " + problem));
+    }
+
+    /**
+     * Opens what can be read of the destination, as in an outage.
+     *
+     * @param mirror that must be among it, empty for none
+     * @throws CliException LEADERLESS
+     */
+    public Destination openReadable(Optional<String> mirror) {
+        var config = cluster.config();
+        var destination = destinations.openReadable(config, clock);
+        var unreadable = new TreeSet<>(destination.unreadable());
+        if (mirror.isPresent() && unreadable.contains(StatePartitions.of(mirror.get()))) {
+            destination.close();
+            throw CliError.LEADERLESS.with(mirror.get(), StatePartitions.of(mirror.get()), config.stateTopic());
+        }
+        if (!unreadable.isEmpty()) {
+            note("topic " + config.stateTopic() + " has no leader for "
+                    + (unreadable.size() == 1 ? "partition " + unreadable.first() : "partitions " + unreadable)
+                    + ": the affected state is unknown");
+        }
+        noteIdleDaemons(destination);
+        return destination;
+    }
+
+    /**
+     * Returns the time by the clock of the daemons' host that is furthest ahead, and no less than by this host's. What a request
+     * may take is counted from there: a daemon would take it for expired otherwise.
+     */
+    public long daemonsNowMs(Destination destination) {
+        var nowMs = clock.millis();
+        return destination.read(StateView::heartbeats).values().stream()
+                .mapToLong(RecordValue.Heartbeat::atMs)
+                .filter(atMs -> atMs > nowMs && atMs - nowMs < CLOCKS_MS)
+                .max()
+                .orElse(nowMs);
+    }
+
+    /** Returns a printer of progress lines, each of which starts with the prefix. */
+    public ProgressLines progress(String prefix) {
+        return new ProgressLines(line -> note(prefix + line), interactive, System::nanoTime);
+    }
+
+    /**
+     * Starts a wait.
+     *
+     * @param interrupted said if the operator interrupts it
+     */
+    public Waiter waiter(Destination destination, Duration timeout, String interrupted) {
+        return new Waiter(destination, clock, timeout, true, progress(""), interrupted);
+    }
+
+    public Heartbeats heartbeats(Destination destination) {
+        return new Heartbeats(destination.read(StateView::heartbeats), destination.heardMs(), clock.millis());
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.Durations;
+import io.kmirrord.statemachine.codec.OutcomeParts;
+import io.kmirrord.statemachine.codec.SurveyCodec;
+import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads live source offsets through the mirror's coordinator, because mirrorctl cannot reach the source. For one thread. */
+public record LiveSource(Invocation call) {
+    /**
+     * Has the coordinator run discovery and read the offsets. Prints nothing. A missing response is a result, not an error.
+     *
+     * @param patterns empty: all topics that the mirror has or matches
+     * @param timeout for the response
+     */
+    public SurveyResult survey(Destination destination, TopicPatterns patterns, Duration timeout) {
+        try {
+            Optional<SurveyResult.Unavailable> unserved = unserved(destination, DaemonRequest.SurveyRequest.class);
+            return unserved.isPresent() ? unserved.get() : request(destination, patterns, timeout);
+        } catch (CliException e) {
+            return new SurveyResult.Unavailable(
+                    SurveyResult.Cause.REJECTED, "the request for the source's offsets failed: " + e.detail());
+        }
+    }
+
+    /** Returns why a type of request would get no response; empty if the coordinator is running and serves it. */
+    public Optional<SurveyResult.Unavailable> unserved(
+            Destination destination, Class<? extends DaemonRequest.CoordinatorRequest> type) {
+        int node = destination.coordinatorNode(call.mirror());
+        Heartbeats heartbeats = call.heartbeats(destination);
+        String problem = node == DestinationTopic.NO_LEADER
+                ? "its partition of the state topic has no leader"
+                : heartbeats.problem(node);
+        RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
+        if (heartbeat == null || !problem.isEmpty()) {
+            return Optional.of(new SurveyResult.Unavailable(
+                    SurveyResult.Cause.NO_COORDINATOR, "the mirror has no coordinator: " + problem));
+        }
+        return heartbeat.requests().contains(type.getSimpleName())
+                ? Optional.empty()
+                : Optional.of(new SurveyResult.Unavailable(
+                        SurveyResult.Cause.OLDER_DAEMON,
+                        "the mirror's coordinator, the daemon on node " + node + ", has version "
+                                + heartbeat.daemonVersion() + ", which does not support this check of the source"));
+    }
+
+    private SurveyResult request(Destination destination, TopicPatterns patterns, Duration timeout) {
+        return new Requests(call, destination, call.mirror(), timeout)
+                .call(
+                        expiresMs -> new DaemonRequest.SurveyRequest(patterns.texts(), expiresMs),
+                        Requests.Cleanup.PARTS,
+                        "nothing was changed",
+                        (key, outcome) -> destination.read(view -> result(view, key, outcome)))
+                .orElseGet(() -> new SurveyResult.Unavailable(
+                        SurveyResult.Cause.NO_RESPONSE,
+                        "the mirror's coordinator did not report the source's offsets within "
+                                + Durations.text(timeout.toMillis())));
+    }
+
+    private static SurveyResult result(StateView view, RecordKey.Request key, RecordValue.Outcome outcome) {
+        if (!outcome.done()) {
+            return "UNREACHABLE".equals(outcome.details().get("code"))
+                    ? new SurveyResult.Unavailable(
+                            SurveyResult.Cause.SOURCE_UNREACHABLE, "the source is unreachable: " + outcome.message())
+                    : new SurveyResult.Unavailable(SurveyResult.Cause.REJECTED, outcome.message());
+        }
+        try {
+            List<String> lines = OutcomeParts.join(
+                    outcome,
+                    part -> view.get(
+                            new RecordKey.RequestOutcome(key.mirror(), OutcomeParts.id(key.requestId(), part))));
+            return new SurveyCodec().decode(lines, outcome.atMs());
+        } catch (IllegalArgumentException e) {
+            return new SurveyResult.Unavailable(
+                    SurveyResult.Cause.NO_RESPONSE, "the coordinator's response cannot be read: " + e.getMessage());
+        }
+    }
+}

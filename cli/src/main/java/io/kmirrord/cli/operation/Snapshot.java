@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.facts.Observation;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.report.MirrorReport;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Puts together what is known of mirrors at one moment. Stateless. */
+public final class Snapshot {
+    private Snapshot() {}
+
+    /** Reads one mirror, or all if none is named. */
+    public static List<MirrorReport> of(
+            Destination destination, Optional<String> mirror, TopicPatterns patterns, Heartbeats heartbeats) {
+        return reports(observe(destination, mirror, patterns, heartbeats), patterns);
+    }
+
+    /** Returns all mirrors without their rates and record sizes, which need many more reports of older daemons. */
+    public static List<MirrorReport> withoutRates(Destination destination, Heartbeats heartbeats) {
+        TopicPatterns all = Patterns.parse(List.of());
+        return reports(observe(destination, Optional.empty(), all, heartbeats, false), all);
+    }
+
+    private static List<MirrorReport> reports(List<Observation> observations, TopicPatterns patterns) {
+        return observations.stream()
+                .map(seen -> MirrorReport.of(seen, wanted(patterns), seen.evidence(wanted(patterns))))
+                .toList();
+    }
+
+    public static Predicate<String> wanted(TopicPatterns patterns) {
+        return name -> patterns.isEmpty() || patterns.matches(name);
+    }
+
+    /** Reads one mirror, or all if none is named. */
+    public static List<Observation> observe(
+            Destination destination, Optional<String> mirror, TopicPatterns patterns, Heartbeats heartbeats) {
+        return observe(destination, mirror, patterns, heartbeats, true);
+    }
+
+    private static List<Observation> observe(
+            Destination destination,
+            Optional<String> mirror,
+            TopicPatterns patterns,
+            Heartbeats heartbeats,
+            boolean rates) {
+        var facts = destination.readToEnd(
+                view -> MirrorSnapshot.of(view, mirror.map(List::of).orElseGet(view::mirrors)));
+        var names = new TreeSet<String>();
+        facts.forEach(each -> names.addAll(each.topics().keySet()));
+        names.removeIf(wanted(patterns).negate());
+        var topics = destination.topics(names);
+        Map<String, Integer> minInSync = minInSync(destination, topics);
+        Set<Integer> brokers = names.isEmpty() ? Set.of() : destination.brokers();
+        var progress = destination.progress(mirror.orElse(null), wanted(patterns), rates);
+        return facts.stream()
+                .map(each -> new Observation(each, progress, heartbeats, topics, minInSync, brokers))
+                .toList();
+    }
+
+    /** Observes one mirror for an emergency: without rates, and with the progress reports that are found within seconds. */
+    public static Observation atHand(
+            Destination destination, MirrorSnapshot facts, Predicate<String> wanted, Heartbeats heartbeats) {
+        Map<String, DestinationTopic> topics = destination.topics(
+                facts.topics().keySet().stream().filter(wanted).toList());
+        return new Observation(
+                facts,
+                destination.progressAtHand(facts.mirror(), wanted),
+                heartbeats,
+                topics,
+                minInSync(destination, topics),
+                destination.brokers());
+    }
+
+    /** As {@link #atHand}, where a failed request must not prevent a change or hide its result: the topics are then unknown. */
+    public static Observation despiteErrors(
+            Invocation call,
+            Destination destination,
+            MirrorSnapshot facts,
+            Predicate<String> wanted,
+            Heartbeats heartbeats) {
+        try {
+            return atHand(destination, facts, wanted, heartbeats);
+        } catch (CliException e) {
+            call.note("warning: the destination's topics cannot be described: " + e.detail());
+            Map<String, DestinationTopic> unknown = new TreeMap<>();
+            facts.topics().keySet().forEach(name -> unknown.put(name, DestinationTopic.HIDDEN));
+            return new Observation(
+                    facts, destination.progressAtHand(facts.mirror(), wanted), heartbeats, unknown, Map.of(), Set.of());
+        }
+    }
+
+    /** With every replica in sync, no setting can put a partition below its minimum. */
+    private static Map<String, Integer> minInSync(Destination destination, Map<String, DestinationTopic> topics) {
+        return destination.minInSync(topics.entrySet().stream()
+                .filter(topic -> topic.getValue().isUnderReplicated())
+                .map(Map.Entry::getKey)
+                .toList());
+    }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Plural;
+import io.kmirrord.cli.plan.CheckPlan;
+import io.kmirrord.cli.report.CheckReport;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Has every daemon beside a broker check a mirror's source, and waits for all of them. For one thread. */
+public record SourceCheckRequest(Invocation call, Duration timeout) {
+
+    /** As the other, for the source alone. */
+    public CheckReport run(Destination destination, CheckPlan plan, String requestId) {
+        return run(destination, plan, requestId, false);
+    }
+
+    /**
+     * Runs the check.
+     *
+     * @param requestId unique
+     * @param start whether the first daemon also tests what a start needs on the destination
+     * @throws io.kmirrord.cli.io.CliException UNREACHABLE; REFUSED_BY_DAEMON if only the start would fail
+     */
+    public CheckReport run(Destination destination, CheckPlan plan, String requestId, boolean start) {
+        Requests requests = new Requests(call, destination, plan.mirror(), timeout);
+        SortedSet<Integer> nodes = new TreeSet<>(destination.brokers());
+        long expiresMs = requests.expiresMs();
+        Map<Integer, RecordKey.Request> keys =
+                requests.send(requestId, nodes, node -> plan.request(node, expiresMs, start && node == nodes.first()));
+        call.note("check " + plan.mirror() + ": waiting for " + Plural.of(nodes.size(), "daemon") + ", node IDs "
+                + nodes);
+        Map<Integer, RecordValue.Outcome> outcomes = requests.await(
+                call.waiter(destination, timeout, "nothing was changed"),
+                keys,
+                outcome -> false,
+                Requests.Cleanup.PARTS);
+        var rows = new ArrayList<CheckReport.Row>();
+        Map<String, String> details = new HashMap<>();
+        for (int node : nodes) {
+            var heartbeat = destination.read(StateView::heartbeats).get(node);
+            var host = heartbeat == null ? "-" : heartbeat.host();
+            RecordValue.Outcome outcome = outcomes.get(node);
+            if (outcome == null) {
+                rows.add(silent(destination, node, host));
+            } else {
+                details.putAll(outcome.details());
+                rows.addAll(CheckReport.rows(node, host, outcome));
+            }
+        }
+        CheckReport report = new CheckReport(plan.mirror(), rows);
+        if (start && report.isOk()) {
+            requireStart(report, details);
+        }
+        return report;
+    }
+
+    /** A missing confirmation is no rejection: only the operator can give it. */
+    private void requireStart(CheckReport report, Map<String, String> details) {
+        String rejected = details.get(DaemonRequest.CheckRequest.START_REJECTED);
+        if (rejected != null) {
+            call.note(report.summary() + ", but the destination checks failed; nothing was changed");
+            throw CliError.REFUSED_BY_DAEMON.with("preview", report.mirror(), rejected, "");
+        }
+        String untested = details.getOrDefault(
+                DaemonRequest.CheckRequest.START_ACCEPTED,
+                "the destination was not tested, because a daemon runs an earlier release");
+        if (!untested.isEmpty()) {
+            call.note("check " + report.mirror() + ": " + untested);
+        }
+        String retention = details.get(DaemonRequest.StartPreview.RETENTION);
+        if (retention != null) {
+            call.note("check " + report.mirror() + ": " + retention);
+        }
+    }
+
+    private CheckReport.Row silent(Destination destination, int node, String host) {
+        var problem = call.heartbeats(destination).problem(node);
+        return new CheckReport.Row(
+                node,
+                host,
+                false,
+                "no response: "
+                        + (problem.isEmpty() ? "the daemon is running but has not completed the check" : problem),
+                problem.isEmpty()
+                        ? "retry with a longer --timeout; daemons of earlier releases do not support this check"
+                        : "start the daemon on node " + node + ", or check its log if it is running");
+    }
+}

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.failback;
+
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.failback.Direction;
+import io.kmirrord.cli.failback.Divergence;
+import io.kmirrord.cli.failback.FailbackPlan;
+import io.kmirrord.cli.failback.OlderRecords;
+import io.kmirrord.cli.failback.ReverseMirror;
+import io.kmirrord.cli.failback.Side;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.MoveCheck;
+import io.kmirrord.cli.report.MoveFinding;
+import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** The two named clusters of a failback or switchover. For one thread; blocks. */
+public final class ClusterPair implements AutoCloseable {
+    private final Invocation call;
+    private final Optional<String> peerName;
+    private final PairedCluster here;
+    private @Nullable PairedCluster peer;
+
+    /** Both clusters as they were read at one time. */
+    public record Sides(Side here, Side peer) {}
+
+    /**
+     * Does not connect yet.
+     *
+     * @param peerName empty: the cluster with the name of the mirror's source profile
+     * @throws CliException NO_PEER
+     */
+    public ClusterPair(Invocation call, Optional<String> peerName) {
+        if (call.cluster().name().isEmpty()) {
+            throw CliError.NO_PEER.with(call.mirror(), "--cluster is missing");
+        }
+        this.call = call;
+        this.peerName = peerName;
+        this.here = new PairedCluster(call, call.cluster());
+    }
+
+    /** Returns the cluster of {@code --cluster}. */
+    public PairedCluster here() {
+        return here;
+    }
+
+    /**
+     * Returns the other cluster.
+     *
+     * @throws CliException NO_PEER, UNKNOWN_CLUSTER
+     */
+    public PairedCluster peer() {
+        if (peer == null) {
+            String other = peerName.orElseGet(this::profile);
+            if (other.equals(here.name())) {
+                throw CliError.NO_PEER.with(call.mirror(), "the other cluster is also named " + other);
+            }
+            peer = new PairedCluster(call, call.cluster().peer(other));
+        }
+        return peer;
+    }
+
+    private String profile() {
+        return here.mirrors().stream()
+                .filter(one -> one.mirror().equals(call.mirror()))
+                .flatMap(one -> Stream.ofNullable(one.definition().config().get(SourceSettings.PROFILE)))
+                .findFirst()
+                .orElseThrow(() -> CliError.NO_PEER.with(
+                        call.mirror(),
+                        "--peer is missing, and " + here.name() + " has no such mirror with a source profile"));
+    }
+
+    public PairedCluster of(Side side) {
+        return here.name().equals(side.name()) ? here : peer();
+    }
+
+    public Sides read() {
+        List<MirrorSnapshot> mirrorsHere = here.mirrors();
+        List<MirrorSnapshot> mirrorsThere = peer().mirrors();
+        Set<String> topics = new TreeSet<>();
+        Stream.concat(mirrorsHere.stream(), mirrorsThere.stream())
+                .forEach(mirror -> mirror.topics().keySet().forEach(topic -> {
+                    topics.add(topic);
+                    topics.add(mirror.sourceName(topic));
+                }));
+        return new Sides(side(here, mirrorsHere, topics), side(peer(), mirrorsThere, topics));
+    }
+
+    private static Side side(PairedCluster cluster, List<MirrorSnapshot> mirrors, Set<String> topics) {
+        return cluster.look(lookup -> new Side(cluster.name(), lookup.clusterId(), mirrors, lookup.describe(topics)));
+    }
+
+    /**
+     * Reads both clusters and plans a failback.
+     *
+     * @param source the active cluster for the returned cluster's daemons; empty: the profile with its name
+     */
+    public FailbackPlan failback(TopicPatterns patterns, Optional<String> source) {
+        Sides sides = read();
+        Direction direction = Direction.of(sides.here(), sides.peer(), call.mirror(), patterns);
+        Side active = direction.active();
+        Side returned = direction.returned();
+        Divergence divergence = Divergence.of(
+                direction,
+                of(active)
+                        .look(lookup -> lookup.ends(
+                                Divergence.partitions(direction, active).keySet())),
+                of(returned).look(lookup -> lookup.offsets(Divergence.partitions(direction, returned))));
+        ReverseMirror reverse = ReverseMirror.of(direction, source.orElse(active.name()), CliError.NO_FAILBACK);
+        Optional<Set<String>> liveGroups = direction.topics().isEmpty()
+                ? Optional.of(Set.of())
+                : of(returned).look(lookup -> lookup.liveGroups(Set.copyOf(direction.topics())));
+        List<String> uploaded =
+                divergence.below(of(returned).look(lookup -> lookup.uploadedEnds(divergence.truncated())));
+        return new FailbackPlan(call.mirror(), direction, reverse, divergence, older(direction), uploaded, liveGroups);
+    }
+
+    /**
+     * Returns the findings of the stopped mirrors that a failback reverses.
+     *
+     * @throws CliException NO_FAILBACK if one of them blocks it
+     */
+    public List<MoveFinding> requireUnblocked(Direction direction, Set<String> accepted) {
+        List<MoveFinding> findings = new ArrayList<>();
+        direction
+                .pendingByMirror()
+                .forEach((mirror, topics) -> findings.addAll(of(direction.active())
+                        .change(active -> new MoveCheck(call, active, mirror, Move.FAILBACK, topics::contains, accepted)
+                                .require(Duration.ZERO, CliError.NO_FAILBACK))));
+        return findings;
+    }
+
+    /** Reads what the cluster that is, or becomes, active lacks of the other one's history. */
+    public OlderRecords older(Direction direction) {
+        return OlderRecords.of(
+                direction, starts(direction, direction.active()), starts(direction, direction.returned()));
+    }
+
+    /** Returns a warning for each mirror whose RPO limits end with the reversal. */
+    public List<String> rpoWarnings(Direction direction, ReverseMirror reverse) {
+        Set<String> reversed = new TreeSet<>(direction.topics());
+        direction.started().forEach(goal -> reversed.add(goal.topic()));
+        return of(direction.active())
+                .change(state -> state.read(view -> direction.active().mirrors().stream()
+                        .filter(one -> direction
+                                .returned()
+                                .clusterId()
+                                .equals(one.definition().sourceClusterId()))
+                        .flatMap(one -> RpoEffects.reversed(
+                                view,
+                                one.mirror(),
+                                one.topics().keySet().stream()
+                                        .filter(topic -> reversed.contains(one.sourceName(topic)))
+                                        .toList(),
+                                direction.returned().name(),
+                                reverse.name())
+                                .stream())
+                        .toList()));
+    }
+
+    private Map<TopicPartition, Long> starts(Direction direction, Side side) {
+        return of(side).look(lookup ->
+                lookup.starts(Divergence.partitions(direction, side).keySet()));
+    }
+
+    @Override
+    public void close() {
+        if (peer != null) {
+            peer.close();
+        }
+        here.close();
+    }
+}

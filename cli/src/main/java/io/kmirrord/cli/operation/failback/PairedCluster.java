@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.failback;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.cluster.TopicLookup;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.Endpoint;
+import io.kmirrord.cli.operation.Invocation;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One of the two named clusters of a failback or switchover. It connects on first use. For one thread; blocks. */
+public final class PairedCluster implements AutoCloseable {
+    private final Invocation call;
+    private final Endpoint endpoint;
+    private @Nullable Destination state;
+    private @Nullable TopicLookup lookup;
+
+    public PairedCluster(Invocation call, Endpoint endpoint) {
+        this.call = call;
+        this.endpoint = endpoint;
+    }
+
+    public String name() {
+        return endpoint.name().orElseThrow();
+    }
+
+    /** Returns whether it has a state topic; a cluster on which no daemon has ever run has none. */
+    public boolean hasState() {
+        try {
+            return on(() -> open(false)) != null;
+        } catch (CliException e) {
+            if (e.error() != CliError.STATE_TOPIC_MISSING) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Runs work on the state topic, which is created if there is none. */
+    public <T> T change(Function<Destination, T> work) {
+        return on(() -> work.apply(open(true)));
+    }
+
+    private Destination open(boolean create) {
+        if (state == null) {
+            state = call.open(endpoint, create);
+        }
+        return state;
+    }
+
+    public List<MirrorSnapshot> mirrors() {
+        return hasState() ? change(read -> read.readToEnd(view -> MirrorSnapshot.of(view, view.mirrors()))) : List.of();
+    }
+
+    public <T> T look(Function<TopicLookup, T> question) {
+        return on(() -> {
+            if (lookup == null) {
+                lookup = call.destinations().topics(endpoint.config());
+            }
+            return question.apply(lookup);
+        });
+    }
+
+    /** Makes the remedy of a failure refer to this cluster. */
+    private <T> T on(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (CliException e) {
+            throw endpoint.naming(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (lookup != null) {
+            lookup.close();
+        }
+        if (state != null) {
+            state.close();
+        }
+    }
+}

@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.failover;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Figure;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.operation.Change;
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.LiveSource;
+import io.kmirrord.cli.operation.MoveCheck;
+import io.kmirrord.cli.operation.Opening;
+import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.plan.ConsistentPlan;
+import io.kmirrord.cli.plan.ConsistentPlan.Selection;
+import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.DrillMarks;
+import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.GoalStatus;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.RecoveryPointReport;
+import io.kmirrord.cli.report.RecoverySetsReport;
+import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.RecoverySets;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Previews or requests a consistent failover, which the mirror's coordinator carries out. For one thread. */
+public record ConsistentRun(
+        Invocation call, Destination destination, ConsistentPlan plan, Duration timeout, boolean drill) {
+    private static final String VERB = DesiredStateVerb.FAILOVER.toString();
+
+    /** Returns the recovery point, and changes nothing. */
+    public RecoveryPointReport preview() {
+        return preview(select());
+    }
+
+    /** Runs the failover, and returns the result. */
+    public ChangeReport carryOut(ChangeMode options, Consent consent) {
+        Selection selection = select();
+        if (consent.isOpen() && !selection.running().isEmpty()) {
+            confirm(consent, preview(selection), selection);
+        }
+        Stamp stamp = call.stamp();
+        RecordKey.Request key = new RecordKey.Request(mirror(), stamp.operationId());
+        // The confirmation may have taken long: the coordinator's time starts now.
+        long expiresMs = requests().expiresMs();
+        Plan request = destination.readToEnd(view -> plan.request(view, stamp, key, expiresMs, drill));
+        Change change = new Change(call, options, VERB, mirror(), stamp);
+        Waiter waiter = change.waiter(destination, "the failover may still start or be running; " + again());
+        Predicate<String> selected =
+                Snapshot.wanted(plan.patterns()).and(topic -> !plan.excludes().matches(topic));
+        Opening opening = Opening.before(new MoveCheck(call, destination, mirror(), Move.FAILOVER, selected, Set.of()));
+        destination.write(request.records());
+        call.note(VERB + " " + mirror() + ": waiting for the mirror's coordinator");
+        Outcome outcome = requests().await(waiter, key).orElseThrow(() -> timedOut(change, unanswered(expiresMs)));
+        if (!outcome.done() && !has(outcome, ConsistentFailover.ABANDONED)) {
+            if (drill && has(outcome, ConsistentFailover.NO_RECOVERY_POINT)) {
+                requests()
+                        .remove(DrillMarks.removed(mirror(), selection.running()).stream()
+                                .map(StateRecord::key)
+                                .toList());
+            }
+            throw notDone(change, request, outcome, selection);
+        }
+        Plan served = destination.readToEnd(view -> plan.served(view, request, selection));
+        // The partitions of an abandoned failover may never open, and the result is already known.
+        Waiter partitions = outcome.done() ? waiter : waiter(Duration.ZERO);
+        return new Change(
+                        call,
+                        options,
+                        VERB,
+                        mirror(),
+                        stamp,
+                        true,
+                        report -> review(report, outcome, opening)
+                                .with(drill ? List.of(DrillMarks.ending(mirror())) : List.of(), Map.of()),
+                        opening)
+                .await(destination, served, partitions, Map.of(), List.of());
+    }
+
+    /** Returns the selected topics, after the checks that need no coordinator. */
+    private Selection select() {
+        Selection selection = destination.readToEnd(plan::select);
+        if (!destination.read(plan::unfinished).isEmpty()
+                || (selection.running().isEmpty() && !selection.rewound().isEmpty())) {
+            // The command reports on a failover that has started, whatever has changed since.
+            return selection;
+        }
+        if (selection.running().isEmpty()) {
+            throw rejection(
+                    "none of the selected topics is being mirrored",
+                    "run `mirrorctl history " + mirror() + "` to see whether and how they were stopped");
+        }
+        if (destination
+                .read(view -> MirrorSettings.usable(
+                        MirrorSnapshot.definition(view, mirror()).config()))
+                .filter(settings -> settings.consistentWindowMs() == 0)
+                .isPresent()) {
+            throw rejection(
+                    "the mirror does not have " + MirrorSettings.CONSISTENT + "=true",
+                    "while the source is available, run `mirrorctl config " + mirror() + " --set "
+                            + MirrorSettings.CONSISTENT + "=true`. " + plain());
+        }
+        requireSupport();
+        return selection;
+    }
+
+    /** A coordinator that is down may return in time, and one that has just started lists the request in a later heartbeat. */
+    private void requireSupport() {
+        Duration grace = Duration.ofMillis(Math.min(timeout.toMillis(), Heartbeats.FRESH_MS));
+        Optional<SurveyResult.Unavailable> older = waiter(grace)
+                .until(
+                        () -> new LiveSource(call)
+                                .unserved(destination, plan.message(true, 0).getClass())
+                                .filter(why -> why.cause() == SurveyResult.Cause.OLDER_DAEMON),
+                        Optional::isEmpty);
+        if (older.isPresent()) {
+            throw rejection(
+                    "the mirror's coordinator, the daemon on node " + destination.coordinatorNode(mirror())
+                            + ", or its storage bridge is too old for a consistent failover"
+                            + (plan.message(true, 0) instanceof ConsistentFailover
+                                    ? ""
+                                    : " with --exclude or --confirm-loss"),
+                    "upgrade the daemons and the storage bridges, then retry. " + plain());
+        }
+    }
+
+    private RecoveryPointReport preview(Selection selection) {
+        Outcome outcome = requests()
+                .call(
+                        expiresMs -> plan.message(true, expiresMs),
+                        Requests.Cleanup.OUTCOME,
+                        "nothing was changed",
+                        (key, response) -> response)
+                .orElseThrow(() -> CliError.NO_PREVIEW.with(mirror(), silence()));
+        if (has(outcome, ConsistentFailover.UNFINISHED)) {
+            throw unfinished(outcome);
+        }
+        if (!outcome.done()) {
+            throw noRecoveryPoint(outcome.message(), sets(outcome), "", selection);
+        }
+        Optional<RecoveryPoint> point = point(outcome);
+        if (point.isEmpty() && !selection.running().isEmpty()) {
+            throw CliError.NO_PREVIEW.with(mirror(), "the coordinator's response has no readable recovery point");
+        }
+        RecoverySets sets = sets(outcome);
+        return new RecoveryPointReport(
+                VERB,
+                mirror(),
+                selection.running().isEmpty() ? selection.rewound() : selection.running(),
+                point.orElse(null),
+                RecoverySetsReport.of(sets, call.daemonsNowMs(destination)),
+                selection.left(),
+                sets.confirmLoss() <= plan.confirmedLoss()
+                        ? null
+                        : plan.command(sets, selection.running(), drill).orElse(null));
+    }
+
+    private void confirm(Consent consent, RecoveryPointReport preview, Selection selection) {
+        RecoverySets sets = preview.recoverySets().source();
+        if (sets.confirmLoss() > plan.confirmedLoss()) {
+            throw noRecoveryPoint(sets.refusal(), sets, "", selection);
+        }
+        Figure loss = DesiredStateRun.loss(call, destination, Set.copyOf(preview.topics()));
+        List<String> lines = new ArrayList<>();
+        lines.add("--consistent " + DesiredStateRun.effect(preview.topics(), loss));
+        lines.addAll(RecoveryPointReport.preview(Objects.requireNonNull(preview.recoveryPoint())));
+        lines.addAll(preview.recoverySets().lines());
+        lines.add("the recovery point is determined again after the confirmation, and can differ");
+        consent.ask(call, VERB, destination, String.join(System.lineSeparator(), lines));
+    }
+
+    private CliException notDone(Change change, Plan request, Outcome outcome, Selection selection) {
+        if (has(outcome, ConsistentFailover.NO_RECOVERY_POINT)) {
+            String except = request.steps().isEmpty() ? "" : " except to " + String.join(", ", request.steps());
+            return change.rejected(
+                    destination,
+                    noRecoveryPoint(outcome.message(), sets(outcome), except, selection),
+                    outcome.message());
+        }
+        if (has(outcome, ConsistentFailover.UNFINISHED)
+                || !destination.readToEnd(plan::unfinished).isEmpty()) {
+            return timedOut(change, unfinished(outcome));
+        }
+        return change.rejected(
+                destination,
+                CliError.REFUSED_BY_DAEMON.with(ConsistentPlan.NAME, mirror(), outcome.message(), ""),
+                outcome.message());
+    }
+
+    /** Stopped partitions alone do not show a consistent result: a plain stop opens them too. */
+    private ChangeReport review(ChangeReport report, Outcome outcome, Opening opening) {
+        String remedy =
+                "keep exactly-once applications stopped until you have rebuilt their state; run `mirrorctl failover "
+                        + mirror() + "` to open any remaining topics";
+        List<PartitionResult> results = destination.readToEnd(view -> report.partitions().stream()
+                .map(result -> {
+                    if (!outcome.done()) {
+                        return result.failed("the consistent failover was abandoned", "");
+                    }
+                    return result.arrived() == GoalStatus.YES && !plan.isOpened(view, result.topic())
+                            ? result.failed("stopped without the guarantee of a consistent failover", "")
+                            : result;
+                })
+                .toList());
+        ChangeReport checked = opening.withForgottenTopics(report.withPartitions(results));
+        if (!outcome.done() || !results.equals(report.partitions())) {
+            return checked.with(
+                    List.of("what to do: " + remedy),
+                    Map.of(
+                            ChangeReport.NOT_CONSISTENT,
+                            outcome.done() ? "another command has stopped the listed partitions" : outcome.message()));
+        }
+        if (checked.phase() == ChangeReport.Phase.OUT_OF_TIME) {
+            checked = checked.with(List.of("the failover continues in the background; " + again()), Map.of());
+        }
+        Optional<RecoveryPoint> point = point(outcome);
+        return point.isPresent()
+                ? checked.with(point.get())
+                : checked.with(
+                        List.of(
+                                outcome.message(),
+                                "`mirrorctl salvage list " + mirror() + "` shows any truncated records"),
+                        Map.of());
+    }
+
+    private Optional<RecoveryPoint> point(Outcome outcome) {
+        try {
+            return RecoveryPoint.of(outcome.details());
+        } catch (NumberFormatException e) {
+            call.note("warning: the coordinator's recovery point cannot be read: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private Requests requests() {
+        return new Requests(call, destination, mirror(), timeout, true);
+    }
+
+    private CliException timedOut(Change change, CliException failure) {
+        return destination.failed(failure, List.of(change.notDone(failure.detail())));
+    }
+
+    private CliException unfinished(Outcome outcome) {
+        return CliError.FAILOVER_UNFINISHED.with(mirror(), "continues in the background", outcome.message());
+    }
+
+    private CliException unanswered(long expiresMs) {
+        List<String> started = destination.read(plan::unfinished);
+        return started.isEmpty()
+                ? CliError.FAILOVER_UNFINISHED.with(
+                        mirror(),
+                        "may still start or be running",
+                        silence() + "; the request is valid until " + Durations.utc(expiresMs))
+                : CliError.FAILOVER_UNFINISHED.with(
+                        mirror(),
+                        "continues in the background",
+                        "it has started for " + Texts.some(started) + ", but " + silence());
+    }
+
+    private String silence() {
+        return "the coordinator did not respond within " + Durations.text(timeout.toMillis())
+                + new LiveSource(call)
+                        .unserved(destination, ConsistentFailover.class)
+                        .filter(why -> why.cause() == SurveyResult.Cause.NO_COORDINATOR)
+                        .map(why -> "; " + why.text())
+                        .orElse("");
+    }
+
+    private RecoverySets sets(Outcome outcome) {
+        try {
+            return RecoverySets.of(outcome.details());
+        } catch (IllegalArgumentException e) {
+            call.note("warning: the coordinator's sets of topics cannot be read: " + e.getMessage());
+            return RecoverySets.NONE;
+        }
+    }
+
+    /** Lists the sets, and recommends the command that keeps the guarantee for the most topics. */
+    private CliException noRecoveryPoint(String reason, RecoverySets sets, String except, Selection selection) {
+        String detail = Stream.concat(
+                        Stream.of(reason), RecoverySetsReport.of(sets, call.daemonsNowMs(destination)).lines().stream())
+                .collect(Collectors.joining(System.lineSeparator() + "  "));
+        Optional<String> command =
+                sets.equals(RecoverySets.NONE) ? Optional.empty() : plan.command(sets, selection.running(), drill);
+        String purpose = sets.blocked().isEmpty()
+                ? "to accept the recovery point"
+                : "to fail over the other topics consistently";
+        CliException rejected = CliError.NO_RECOVERY_POINT.with(mirror(), except, detail);
+        return command.map(line -> rejected.withRemedy(purpose + ", run `" + line + "`. " + plain()))
+                .orElse(rejected);
+    }
+
+    private CliException rejection(String reason, String remedy) {
+        return CliError.NO_RECOVERY_POINT.withRemedy(remedy, mirror(), "", reason);
+    }
+
+    private Waiter waiter(Duration wait) {
+        return call.waiter(destination, wait, "nothing was changed");
+    }
+
+    private static boolean has(Outcome outcome, String code) {
+        return code.equals(outcome.details().get("code"));
+    }
+
+    private String plain() {
+        return "A plain `mirrorctl failover " + mirror() + "` remains available, but can tear transactions";
+    }
+
+    private static String again() {
+        return "repeat the command to wait for it again";
+    }
+
+    private String mirror() {
+        return plan.mirror();
+    }
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.failover;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.facts.Observation;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.LiveSource;
+import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.report.MirrorReport;
+import io.kmirrord.cli.report.MoveFinding;
+import io.kmirrord.cli.report.PlanReport;
+import io.kmirrord.statemachine.assessment.Evidence;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.LiveEvidence;
+import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+
+/** Previews a failover or promotion. For one thread; blocks. */
+public record MovePreview(Invocation call, DesiredStateVerb verb) {
+    /** Short, because a failover may be waiting for the plan. */
+    public static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Returns the plan, in which the accepted findings do not block. */
+    public PlanReport run(Destination destination, TopicPatterns patterns, Set<String> accepted) {
+        MirrorReport seen = assess(destination, patterns);
+        Heartbeats heartbeats = call.heartbeats(destination);
+        return PlanReport.of(
+                verb.toString(),
+                seen,
+                MoveFinding.of(verb == DesiredStateVerb.PROMOTE ? Move.PROMOTE : Move.FAILOVER, seen, accepted),
+                destination.clusterId(),
+                destination.openTransactions(seen.led()),
+                heartbeats);
+    }
+
+    private MirrorReport assess(Destination destination, TopicPatterns patterns) {
+        Predicate<String> wanted = Snapshot.wanted(patterns);
+        Observation seen = observe(destination, patterns);
+        MirrorReport reported = MirrorReport.of(seen, wanted, seen.evidence(wanted));
+        if (reported.evidence().partitions().stream().noneMatch(PartitionEvidence::isActive)
+                && !reported.assessment().has(FindingCode.TOPIC_MISSING)) {
+            return reported;
+        }
+        if (reported.sourceAwaySince() != null) {
+            return MirrorReport.of(
+                    seen,
+                    wanted,
+                    lastKnown(
+                            destination, reported, "the source has not responded since " + reported.sourceAwaySince()));
+        }
+        SurveyResult result = new LiveSource(call).survey(destination, patterns, SURVEY_TIMEOUT);
+        // The survey takes time, and its discovery may have started topics.
+        seen = observe(destination, patterns);
+        Evidence evidence = seen.evidence(wanted);
+        return MirrorReport.of(
+                seen,
+                wanted,
+                result instanceof SourceSurvey survey
+                        ? LiveEvidence.of(evidence, survey).only(wanted)
+                        : lastKnown(
+                                destination,
+                                MirrorReport.of(seen, wanted, evidence),
+                                "the source could not be queried: " + ((SurveyResult.Unavailable) result).text()));
+    }
+
+    private Observation observe(Destination destination, TopicPatterns patterns) {
+        return Snapshot.observe(destination, Optional.of(call.mirror()), patterns, call.heartbeats(destination))
+                .get(0);
+    }
+
+    /** Replication may have advanced since the last reports, so a lower bound needs the destination's current end offsets. */
+    private static Evidence lastKnown(Destination destination, MirrorReport reported, String reason) {
+        Map<TopicPartition, Long> ends = destination.ends(reported.led());
+        List<PartitionEvidence> partitions = reported.evidence().partitions().stream()
+                .map(one -> one.with(
+                        one.source(),
+                        Math.max(
+                                one.local().end(),
+                                ends.getOrDefault(new TopicPartition(one.topic(), one.partition()), -1L))))
+                .toList();
+        return reported.evidence().with(partitions, new Evidence.NotListed(reason));
+    }
+}

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.failover;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.Change;
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.LiveSource;
+import io.kmirrord.cli.operation.MoveCheck;
+import io.kmirrord.cli.operation.Opening;
+import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.plan.DesiredStatePlan;
+import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.PromotePlan;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.MoveFinding;
+import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Stops once the destination has everything, and compares with the source again (hazards.md#early-promotion). For one thread and one use; blocks. */
+public final class PromoteRun {
+    private static final String VERB = DesiredStateVerb.PROMOTE.toString();
+    private static final String GOES_ON = "no topic was stopped, and replication continues";
+
+    /** Of both comparisons, for the report. */
+    private final Set<String> notes = new LinkedHashSet<>();
+
+    private final Invocation call;
+    private final ChangeMode change;
+
+    public PromoteRun(Invocation call, ChangeMode change) {
+        this.call = call;
+        this.change = change;
+    }
+
+    /** Promotes the topics despite the accepted findings. */
+    public ChangeReport carryOut(Destination destination, PromotePlan plan, Set<String> accepted, Consent consent) {
+        Stamp stamp = call.stamp();
+        MoveCheck check = new MoveCheck(
+                call, destination, call.mirror(), Move.PROMOTE, Snapshot.wanted(plan.patterns()), accepted);
+        List<String> names = destination.readToEnd(view -> plan.topics(view, Long.MAX_VALUE));
+        if (!change.dryRun() && (!names.isEmpty() || destination.read(plan::awaitsTopics))) {
+            requireCurrentCoordinator(destination);
+            consent.ask(
+                    call,
+                    VERB,
+                    destination,
+                    "waits until the replication lag is zero, then stops replication and makes these topics writable on the"
+                            + " destination: " + Texts.some(names));
+            names = awaitReady(check, plan, stamp, change.timeout());
+        }
+        Set<String> compared = Set.copyOf(names);
+        Stamp stopped = stamp.at(call.clock().millis());
+        DesiredStatePlan stop = new DesiredStatePlan(DesiredStateVerb.PROMOTE, call.mirror(), plan.patterns());
+        Opening opening = Opening.before(check);
+        return new Change(
+                        call,
+                        change,
+                        VERB,
+                        call.mirror(),
+                        stamp,
+                        true,
+                        report -> opening.withForgottenTopics(review(destination, plan, stopped, report)),
+                        opening)
+                .run(destination, view -> stop.decide(view, stopped, compared));
+    }
+
+    /** Returns the topics to stop, once they have caught up and no finding blocks them. */
+    private List<String> awaitReady(MoveCheck check, PromotePlan plan, Stamp stamp, Duration timeout) {
+        Destination destination = check.destination();
+        Duration wait = timeout.plus(plan.quiet());
+        long generation = catchUp(destination, plan, stamp, stamp.operationId(), wait);
+        List<String> names = destination.readToEnd(view -> plan.topics(view, generation));
+        // Topics that were started since the comparison are not stopped, and the result names them.
+        Set<String> later = new HashSet<>(destination.read(view -> plan.topics(view, Long.MAX_VALUE)));
+        names.forEach(later::remove);
+        MoveCheck compared = check.without(later);
+        if (compared.findings().stream().anyMatch(MoveFinding::blocks)) {
+            requireUnblocked(compared, stamp);
+            // The source may have been written during that wait.
+            catchUp(destination, plan, stamp, stamp.operationId() + ".again", wait);
+            requireUnblocked(compared, stamp);
+        }
+        return names;
+    }
+
+    /** Runs after the comparison, which has renewed the reports. */
+    private void requireUnblocked(MoveCheck check, Stamp stamp) {
+        try {
+            check.require(change.timeout(), CliError.LAGGING);
+        } catch (CliException e) {
+            throw e.error() == CliError.LAGGING
+                    ? new Change(call, change, VERB, call.mirror(), stamp).rejected(check.destination(), e, e.detail())
+                    : e;
+        }
+    }
+
+    /** Returns why the coordinator would ignore the request. One that is only down may return in time. */
+    private Optional<String> olderCoordinator(Destination destination) {
+        return new LiveSource(call)
+                .unserved(destination, PromotionCheck.class)
+                .filter(why -> why.cause() == SurveyResult.Cause.OLDER_DAEMON)
+                .map(SurveyResult.Unavailable::text);
+    }
+
+    private void requireCurrentCoordinator(Destination destination) {
+        Optional<String> older = olderCoordinator(destination);
+        if (older.isPresent()) {
+            throw CliError.LAGGING.withRemedy(
+                    "upgrade the daemons, then retry. Or compare both clusters yourself, then run `mirrorctl stop "
+                            + call.mirror() + "`",
+                    call.mirror(),
+                    older.get());
+        }
+    }
+
+    /** Returns once the destination has everything, with the highest generation of the topics that were compared. */
+    private long catchUp(Destination destination, PromotePlan plan, Stamp stamp, String requestId, Duration wait) {
+        Change carried = new Change(call, change, VERB, call.mirror(), stamp);
+        Requests requests = new Requests(call, destination, call.mirror(), wait);
+        // The confirmation may have taken long: the coordinator's time starts now.
+        long expiresMs = requests.expiresMs();
+        RecordKey.Request key = requests.send(
+                requestId,
+                plan.request(PromotionCheck.BEFORE_STOP, expiresMs),
+                stamp.operation(call.mirror(), VERB, destination.readToEnd(view -> plan.topics(view, Long.MAX_VALUE))));
+        RecordValue.Outcome outcome = requests.require(
+                VERB,
+                call.waiter(destination, wait, GOES_ON),
+                key,
+                expiresMs,
+                message -> List.of(carried.notDone(message)));
+        String generation = outcome.details().getOrDefault(PromotionCheck.GENERATION, "");
+        if (outcome.done() && generation.matches("[0-9]{1,18}")) {
+            call.note(VERB + " " + call.mirror() + ": " + outcome.message());
+            notes.addAll(notes(outcome));
+            return Long.parseLong(generation);
+        }
+        CliException failure = "LAG".equals(outcome.details().get("code"))
+                ? CliError.LAGGING.withRemedy(
+                        "stop the clients on the source and resolve what is listed, then retry. To leave a topic behind, select the others with"
+                                + " --topics, or exclude it. To accept the loss of unreplicated records instead, run `mirrorctl failover "
+                                + call.mirror() + "`",
+                        call.mirror(),
+                        outcome.message())
+                : CliError.REFUSED_BY_DAEMON.with(VERB, call.mirror(), outcome.message(), "");
+        throw carried.rejected(destination, failure, outcome.message());
+    }
+
+    /** Adds the comparison with the source to the report of the stop. The source is not fenced, so it may have changed. */
+    private ChangeReport review(Destination destination, PromotePlan plan, Stamp stopped, ChangeReport report) {
+        if (report.phase() != ChangeReport.Phase.ENDED) {
+            return report;
+        }
+        RecordValue.Outcome outcome;
+        try {
+            outcome = compareAfterStop(destination, plan, stopped);
+        } catch (CliException e) {
+            outcome = notCompared(e.detail());
+        }
+        if (outcome.done()) {
+            notes.addAll(notes(outcome));
+            return report.with(List.copyOf(notes), Map.of());
+        }
+        notes.add(
+                "what to do: stop the clients that still use the source. If no client has written to the destination yet, run `mirrorctl start "
+                        + call.mirror() + "` with the same topics and promote again");
+        List<String> left = outcome.details()
+                .getOrDefault(PromotionCheck.LEFT_BEHIND, outcome.message())
+                .lines()
+                .toList();
+        return report.with(List.copyOf(notes), Map.of(ChangeReport.LEFT_BEHIND, String.join("; ", left)));
+    }
+
+    private RecordValue.Outcome compareAfterStop(Destination destination, PromotePlan plan, Stamp stopped) {
+        Optional<String> older = olderCoordinator(destination);
+        if (older.isPresent()) {
+            return notCompared(older.get());
+        }
+        Requests requests = new Requests(call, destination, call.mirror(), change.timeout());
+        long expiresMs = requests.expiresMs();
+        RecordKey.Request key =
+                requests.send(stopped.operationId() + ".after", plan.request(stopped.nowMs(), expiresMs));
+        String interrupted = "the topics are stopped; run promote again to compare them with the source";
+        return requests.require(
+                VERB, call.waiter(destination, change.timeout(), interrupted), key, expiresMs, message -> List.of());
+    }
+
+    private static List<String> notes(RecordValue.Outcome outcome) {
+        return outcome.details().getOrDefault(PromotionCheck.NOTES, "").lines().toList();
+    }
+
+    private static RecordValue.Outcome notCompared(String why) {
+        return new RecordValue.Outcome(
+                false,
+                "unknown, because the comparison with the source failed: " + why + ". Run promote again to repeat it",
+                -1,
+                0,
+                Map.of());
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.mirror;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.Change;
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.SourceCheckRequest;
+import io.kmirrord.cli.plan.ConfigEditPlan;
+import io.kmirrord.cli.plan.CreatePlan;
+import io.kmirrord.cli.plan.DeletePlan;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.ConfigReport;
+import io.kmirrord.cli.report.FailedCheckReport;
+import io.kmirrord.cli.report.Report;
+import io.kmirrord.cli.report.SyncNowReport;
+import io.kmirrord.statemachine.view.DaemonRequest.SyncRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.List;
+import java.util.Map;
+
+/** The operations on a mirror as a whole. For one thread; blocks. */
+public record MirrorChanges(Invocation call, ChangeMode change) {
+    /**
+     * Creates the mirror, and the state topic if there is none.
+     *
+     * @param check whether every daemon must first be able to use the source
+     */
+    public Report create(CreatePlan create, boolean check) {
+        var stamp = call.stamp();
+        var carried = new Change(call, change, "create", call.mirror(), stamp);
+        try (var destination = call.open(!change.dryRun())) {
+            if (check) {
+                // Before the daemons are troubled.
+                destination.readToEnd(view -> create.decide(view, stamp));
+                var report = new SourceCheckRequest(call, change.timeout())
+                        .run(destination, create.check(), stamp.operationId(), true);
+                if (!report.isOk() && !change.dryRun()) {
+                    call.note("create " + call.mirror()
+                            + ": nothing was created, because at least one daemon failed the source check");
+                }
+                if (change.dryRun() || !report.isOk()) {
+                    return change.dryRun() ? report : new FailedCheckReport(report);
+                }
+                call.note(report.summary());
+            }
+            new AddressCheck(call).run(destination, List.of(view -> create.decide(view, stamp)));
+            return carried.run(destination, view -> create.decide(view, stamp));
+        } catch (CliException e) {
+            if (change.dryRun() && !check && e.error() == CliError.STATE_TOPIC_MISSING) {
+                var plan = create.decide(new StateView(), stamp);
+                return new ChangeReport(
+                        "create",
+                        call.mirror(),
+                        ChangeReport.Phase.DRY_RUN,
+                        plan.steps(),
+                        List.of(),
+                        List.of("the state topic does not exist and would be created first"),
+                        Map.of());
+            }
+            throw e;
+        }
+    }
+
+    /** Changes the definition, or returns it if the plan is empty. */
+    public Report configure(Destination destination, ConfigEditPlan plan) {
+        Stamp stamp = call.stamp();
+        if (!plan.isEmpty()) {
+            new AddressCheck(call).run(destination, List.of(view -> plan.decide(view, stamp)));
+            return new Change(call, change, "config", call.mirror(), stamp)
+                    .run(destination, view -> plan.decide(view, stamp));
+        }
+        return ConfigReport.of(destination.readToEnd(view -> MirrorSnapshot.of(view, call.mirror())));
+    }
+
+    /** Deletes a mirror whose topics are all stopped. */
+    public ChangeReport delete(Destination destination, Consent consent) {
+        Stamp stamp = call.stamp();
+        var names = destination.readToEnd(
+                view -> MirrorSnapshot.of(view, call.mirror()).topics().keySet());
+        var plan = new DeletePlan(call.mirror(), destination.topics(names));
+        if (!change.dryRun()) {
+            destination.readToEnd(view -> plan.decide(view, stamp));
+            consent.ask(call, "delete", destination, DeletePlan.FORGETS);
+        }
+        return new Change(call, change, "delete", call.mirror(), stamp)
+                .run(destination, view -> plan.decide(view, stamp));
+    }
+
+    /** Has the coordinator run discovery and every sync now. */
+    public SyncNowReport sync(Destination destination) {
+        Stamp stamp = call.stamp();
+        var carried = new Change(call, change, "sync", call.mirror(), stamp);
+        Requests requests = new Requests(call, destination, call.mirror(), change.timeout());
+        long expiresMs = requests.expiresMs();
+        var unused = destination.readToEnd(view -> MirrorSnapshot.definition(view, call.mirror()));
+        RecordKey.Request key = requests.send(
+                stamp.operationId(), new SyncRequest(expiresMs), stamp.operation(call.mirror(), "sync", List.of()));
+        var outcome = requests.require(
+                "sync", carried.waiter(destination), key, expiresMs, message -> List.of(carried.notDone(message)));
+        var report = SyncNowReport.of(call.mirror(), outcome);
+        destination.write(List.of(stamp.outcome(
+                call.mirror(), outcome.done(), report.summary(), call.clock().millis(), Map.of())));
+        return report;
+    }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.rpo;
+
+import io.kmirrord.bridge.rpo.Limit;
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.switchover.HoldRequests.FailedException;
+import io.kmirrord.cli.operation.switchover.HoldRequests.Quorum;
+import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.cli.rpo.SourceLimits;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.RpoLimit;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiFunction;
+
+/**
+ * Sends the requests about RPO limits to the daemons of one cluster. For one thread; blocks. The methods throw
+ * {@link FailedException} if a daemon of the quorum rejects a request or does not respond.
+ *
+ * @param role "source" or "destination", for messages
+ */
+record RpoRequests(Invocation call, Destination cluster, String role, Duration timeout) {
+    private static final String INTERRUPTED = "run the command again to complete it";
+
+    /** Waits for a working daemon with this feature beside every broker. Daemons report only once a state topic exists. */
+    void requireDaemons() {
+        daemonProblem().ifPresent(problem -> call.note("waiting for the daemons of the " + role + ": " + problem));
+        waiter().until(this::daemonProblem, Optional::isEmpty).ifPresent(problem -> {
+            throw new FailedException("on the " + role + ", " + problem);
+        });
+    }
+
+    private Optional<String> daemonProblem() {
+        Heartbeats heartbeats = call.heartbeats(cluster);
+        return cluster.brokers().stream()
+                .sorted()
+                .map(node -> {
+                    RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
+                    return heartbeat == null || heartbeat.requests().contains(RpoLimit.CAPABILITY)
+                            ? heartbeats.problem(node)
+                            : "the daemon on node " + node + " has version " + heartbeat.daemonVersion()
+                                    + ", which has no RPO limits";
+                })
+                .filter(problem -> !problem.isEmpty())
+                .findFirst();
+    }
+
+    SourceLimits read(Quorum quorum) {
+        try {
+            return SourceLimits.of(
+                    put(List.of(), Limit.released(0, call.mirror(), ""), quorum).get(0));
+        } catch (IllegalArgumentException e) {
+            throw new FailedException("cannot read the source's list of limits: " + e.getMessage());
+        }
+    }
+
+    List<Outcome> put(List<UUID> topicIds, Limit limit, Quorum quorum) {
+        return send(
+                quorum, (node, expiresMs) -> new DaemonRequest.RpoRequest(node, topicIds, limit.toText(), expiresMs));
+    }
+
+    Waiter waiter() {
+        return call.waiter(cluster, timeout, INTERRUPTED);
+    }
+
+    /** Returns the successful outcomes, at least one. {@code request} takes the node id and the expiry. */
+    List<Outcome> send(Quorum quorum, BiFunction<Integer, Long, DaemonRequest> request) {
+        Requests requests = new Requests(call, cluster, call.mirror(), timeout, true);
+        long expiresMs = requests.expiresMs();
+        Set<Integer> nodes = cluster.brokers();
+        Map<Integer, Outcome> outcomes = requests.await(
+                waiter(),
+                requests.send(call.stamp().operationId(), nodes, node -> request.apply(node, expiresMs)),
+                outcome -> outcome.done() == (quorum == Quorum.ANY),
+                Requests.Cleanup.OUTCOME);
+        List<Outcome> done = outcomes.values().stream().filter(Outcome::done).toList();
+        if (done.isEmpty() || (quorum == Quorum.ALL && done.size() < nodes.size())) {
+            throw new FailedException(outcomes.values().stream()
+                    .filter(outcome -> !outcome.done())
+                    .map(outcome -> "node " + outcome.nodeId() + " of the " + role + ": " + outcome.message())
+                    .findFirst()
+                    .orElseGet(() -> "no response from the daemons on these nodes of the " + role + ": "
+                            + nodes.stream()
+                                    .filter(node -> !outcomes.containsKey(node))
+                                    .sorted()
+                                    .toList()));
+        }
+        return done;
+    }
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.rpo;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.cluster.TopicLookup;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.failback.ClusterPair;
+import io.kmirrord.cli.operation.switchover.HoldRequests.FailedException;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The steps that setting and releasing a limit share. For one thread and one use; blocks. */
+public abstract class RpoRun {
+    private static final String UNCHANGED = "nothing was changed";
+
+    /** What a failure at the current step leaves behind. */
+    String effect = UNCHANGED;
+
+    private final String name;
+
+    final Invocation call;
+    final Optional<String> peer;
+    final Consent consent;
+
+    RpoRun(String name, Invocation call, Optional<String> peer, Consent consent) {
+        this.name = name;
+        this.call = call;
+        this.peer = peer;
+        this.consent = consent;
+    }
+
+    /** Makes the change; throws {@link FailedException} with the reason if it cannot. */
+    abstract ChangeReport change(TopicPatterns patterns, Duration stepTimeout);
+
+    /**
+     * Makes the change.
+     *
+     * @throws CliException RPO_FAILED, with what the failure leaves behind
+     */
+    public final ChangeReport carryOut(TopicPatterns patterns, Duration stepTimeout) {
+        try {
+            return change(patterns, stepTimeout);
+        } catch (FailedException e) {
+            throw CliError.RPO_FAILED.with(name, call.mirror(), effect, e.getMessage());
+        } catch (CliException e) {
+            if (!effect.equals(UNCHANGED) && e.error() != CliError.RPO_FAILED) {
+                call.note(name + " " + call.mirror() + ": " + effect);
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the mirror, after checking that the peer is its source. */
+    final MirrorSnapshot mirrorOf(ClusterPair pair) {
+        List<MirrorSnapshot> mirrors = pair.here().mirrors();
+        MirrorSnapshot facts = mirrors.stream()
+                .filter(one -> one.mirror().equals(call.mirror()))
+                .findFirst()
+                .orElseThrow(
+                        () -> MirrorSnapshot.unknown(
+                                        call.mirror(),
+                                        mirrors.stream()
+                                                .map(MirrorSnapshot::mirror)
+                                                .toList())
+                                .withRemedy(
+                                        "--cluster must name the mirror's destination; only `mirrorctl rpo release --force` runs on the source"));
+        String peerId = pair.peer().look(TopicLookup::clusterId);
+        if (!peerId.equals(facts.definition().sourceClusterId())) {
+            throw new FailedException(pair.peer().name() + " is cluster " + peerId + ", but the mirror's source is "
+                    + Objects.requireNonNullElse(facts.definition().sourceClusterId(), "unknown until it is started"));
+        }
+        return facts;
+    }
+
+    final void store(Destination destination, Map<String, RpoLimit> limits, boolean proven) {
+        destination.write(limits.entrySet().stream()
+                .map(one -> new StateRecord(
+                        new RecordKey.RpoLimit(call.mirror(), one.getKey()),
+                        one.getValue().withProven(proven)))
+                .toList());
+    }
+
+    /** Runs steps between the two records of the history. */
+    final void recorded(Destination cluster, Collection<String> names, Map<String, String> details, Runnable steps) {
+        Stamp stamp = call.stamp();
+        cluster.write(List.of(stamp.operation(call.mirror(), name, List.copyOf(names))));
+        try {
+            steps.run();
+        } catch (FailedException e) {
+            CliException failure = CliError.RPO_FAILED.with(name, call.mirror(), effect, e.getMessage());
+            throw cluster.failed(
+                    failure,
+                    List.of(stamp.outcome(
+                            call.mirror(), false, failure.detail(), call.clock().millis(), Map.of())));
+        }
+        cluster.write(
+                List.of(stamp.outcome(call.mirror(), true, effect, call.clock().millis(), details)));
+    }
+
+    final ChangeReport report(List<String> steps, List<String> notes, Map<String, String> details) {
+        return new ChangeReport(name, call.mirror(), ChangeReport.Phase.ENDED, steps, List.of(), notes, details);
+    }
+}

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.start;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.Change;
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.plan.Goal;
+import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.RestorePlan;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.StartRequestPlan;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Has a mirror's coordinator start topics, or preview their start. For one thread; blocks. */
+public record StartRun(Change carried, Destination destination) {
+    /** A request may wait that long for a daemon, even if the command does not. */
+    private static final long REQUEST_LIVES_MS = 600_000;
+    /** Code of an outcome: clients wrote here since the last stop. */
+    private static final String LOCAL_RECORDS = "LOCAL_RECORDS";
+    /** Key of an outcome's details: topics that cannot be mirrored, separated by commas. */
+    public static final String REFUSED = "refused";
+
+    /** Returns until when a daemon may act on a request that is written now, wall clock. */
+    public long expiresMs() {
+        ChangeMode options = carried.options();
+        long livesMs = options.waits() ? options.timeout().toMillis() : REQUEST_LIVES_MS;
+        return carried.call().daemonsNowMs(destination) + Math.max(livesMs, 60_000);
+    }
+
+    /**
+     * Starts the topics, and returns the result.
+     *
+     * @param standing goals of topics that were started earlier, which are also waited for
+     */
+    public ChangeReport start(StartRequestPlan start, List<Goal> standing) {
+        return start(start, standing, () -> {});
+    }
+
+    /** The same for a command that restarts topics, and must leave the mirror's patterns as they were. */
+    public ChangeReport start(StartRequestPlan start, List<Goal> standing, RestorePlan restore) {
+        return start(start, standing, () -> restore(restore));
+    }
+
+    /** Writes a revision of the definition if the plan needs one. */
+    public void restore(RestorePlan restore) {
+        Stamp stamp = carried.call().stamp();
+        carried.write(destination, destination.readToEnd(view -> restore.decide(view, stamp)));
+    }
+
+    /** The same, with a step that runs once the coordinator has granted the start. */
+    public ChangeReport start(StartRequestPlan start, List<Goal> standing, Runnable granted) {
+        StartRequestPlan.Decision decision = decide(start);
+        carried.write(destination, decision.plan());
+        if (!carried.options().waits()) {
+            return carried.acknowledged(
+                    destination,
+                    decision.plan(),
+                    Map.of("request", carried.stamp().operationId()));
+        }
+        Waiter waiter = carried.waiter(destination);
+        List<Goal> goals = new ArrayList<>(standing);
+        goals.addAll(decision.plan().goals());
+        List<String> notes = new ArrayList<>();
+        Map<String, String> details = new TreeMap<>();
+        List<String> refused = List.of();
+        if (decision.request().isPresent()) {
+            RecordValue.Outcome outcome = answer(waiter, decision.request().get(), start.expiresMs());
+            granted.run();
+            notes.add(outcome.message());
+            details.putAll(outcome.details());
+            details.values().removeIf(String::isEmpty);
+            refused = names(details.getOrDefault(REFUSED, ""));
+            goals.addAll(started(decision.generation(), refused));
+        }
+        Plan plan = new Plan(decision.plan().steps(), decision.plan().records(), goals, notes);
+        return carried.await(
+                destination,
+                plan,
+                waiter,
+                details,
+                refused.stream().map(PartitionResult::refused).toList());
+    }
+
+    /** Returns what the start would do. Only the daemons know what the source has, and what would be truncated. */
+    public ChangeReport preview(StartRequestPlan start) {
+        Plan plan = decide(start).plan();
+        List<String> notes = new ArrayList<>();
+        Map<String, String> details = new TreeMap<>();
+        for (StateRecord record : plan.records()) {
+            if (record.key() instanceof RecordKey.Request key
+                    && record.value() instanceof DaemonRequest.StartRequest request) {
+                destination.write(
+                        List.of(new StateRecord(key, new DaemonRequest.StartPreview(request, start.expiresMs()))));
+                RecordValue.Outcome outcome = requests()
+                        .require("preview", carried.waiter(destination), key, start.expiresMs(), message -> List.of());
+                if (!outcome.done()) {
+                    throw CliError.REFUSED_BY_DAEMON.with(
+                            "preview",
+                            carried.mirror(),
+                            "the start would be rejected: " + outcome.message(),
+                            lines(outcome.details()));
+                }
+                notes.add(outcome.message());
+                details.putAll(outcome.details());
+            }
+        }
+        return new ChangeReport(
+                "start", carried.mirror(), ChangeReport.Phase.DRY_RUN, plan.steps(), List.of(), notes, details);
+    }
+
+    private StartRequestPlan.Decision decide(StartRequestPlan start) {
+        return destination.readToEnd(view -> start.decide(view, carried.stamp()));
+    }
+
+    public static List<String> names(String list) {
+        return Stream.of(list.split(",", -1))
+                .map(String::trim)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    private RecordValue.Outcome answer(Waiter waiter, RecordKey.Request request, long expiresMs) {
+        RecordValue.Outcome outcome =
+                requests().require("start", waiter, request, expiresMs, message -> List.of(carried.notDone(message)));
+        if (!outcome.done()) {
+            String details = lines(outcome.details());
+            CliException refusal = LOCAL_RECORDS.equals(outcome.details().get("code"))
+                    ? CliError.LOCAL_RECORDS.with(carried.mirror(), outcome.message(), details)
+                    : CliError.REFUSED_BY_DAEMON.with("start", carried.mirror(), outcome.message(), details);
+            throw carried.rejected(destination, refusal, outcome.message());
+        }
+        return outcome;
+    }
+
+    private Requests requests() {
+        return new Requests(
+                carried.call(), destination, carried.mirror(), carried.options().timeout());
+    }
+
+    private static String lines(Map<String, String> details) {
+        return new TreeMap<>(details)
+                .entrySet().stream()
+                        .map(entry -> System.lineSeparator() + "  " + entry.getKey() + ": " + entry.getValue())
+                        .collect(Collectors.joining());
+    }
+
+    /** Returns the goals of the topics that the daemon started. */
+    private List<Goal> started(long generation, List<String> refused) {
+        return destination.readToEnd(view -> view.topics(carried.mirror()).values().stream()
+                .filter(desired -> desired.generation() == generation && !refused.contains(desired.topic()))
+                .map(desired -> Goal.standing(desired.topic(), generation, desired.state()))
+                .toList());
+    }
+
+    public static ChangeReport withoutEmptyDetails(ChangeReport report) {
+        Map<String, String> details = new TreeMap<>(report.details());
+        details.values().removeIf(String::isEmpty);
+        return new ChangeReport(
+                report.verb(),
+                report.mirror(),
+                report.phase(),
+                report.steps(),
+                report.partitions(),
+                report.notes(),
+                details);
+    }
+}

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.switchover;
+
+import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.failback.SourceHolds;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.failback.PairedCluster;
+import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.IntFunction;
+
+/** Has the daemons on a switchover's source write and report holds. For one thread; blocks. */
+public record HoldRequests(Invocation call, PairedCluster source) {
+    private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(30);
+
+    /** The daemons whose success is needed. */
+    public enum Quorum {
+        /** The hold must be in force on every running broker. */
+        ALL,
+        /** The controller's decision is enough, so that a dead daemon cannot keep the source closed. */
+        ANY
+    }
+
+    /** The fields of a {@link DaemonRequest.HoldRequest} that are the same for all nodes. */
+    public record Write(List<UUID> topicIds, Hold hold, List<String> moved, boolean force) {
+        static Write of(List<UUID> topicIds, Hold hold) {
+            return new Write(topicIds, hold, List.of(), false);
+        }
+    }
+
+    /** A request that did not succeed. It may have taken effect all the same. */
+    public static final class FailedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public FailedException(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * Returns the source's holds.
+     *
+     * @throws CliException SOURCE_WITHOUT_BRIDGE, NO_SWITCHOVER
+     */
+    public SourceHolds read(Quorum quorum, Duration timeout) {
+        if (!source.hasState()) {
+            throw CliError.SOURCE_WITHOUT_BRIDGE.with(call.mirror(), source.name() + " has no state topic");
+        }
+        source.change(state -> problem(state, quorum)).ifPresent(problem -> {
+            throw CliError.SOURCE_WITHOUT_BRIDGE.with(call.mirror(), "on " + source.name() + ", " + problem);
+        });
+        try {
+            return SourceHolds.of(put(Write.of(List.of(), noHold()), quorum, timeout, "nothing was changed"));
+        } catch (FailedException | IllegalArgumentException e) {
+            throw CliError.SOURCE_WITHOUT_BRIDGE.with(call.mirror(), e.getMessage());
+        }
+    }
+
+    /**
+     * Has the source's controller check principals against its {@code moves.allowed}. Nothing is written.
+     *
+     * @throws CliException BAD_CLIENTS
+     */
+    public void checkMovable(List<String> principals, Duration timeout) {
+        if (principals.isEmpty()) {
+            return;
+        }
+        try {
+            put(new Write(List.of(), noHold(), principals, false), Quorum.ANY, timeout, "nothing was changed");
+        } catch (FailedException e) {
+            throw CliError.BAD_CLIENTS.with("these principals", String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Hold noHold() {
+        return new Hold(0, Hold.Step.RELEASED, 0, call.mirror(), "");
+    }
+
+    /**
+     * Creates the state topic, without which daemons cannot report, and gives them time to open it.
+     *
+     * @throws CliException an error of permissions as it is, else SOURCE_WITHOUT_BRIDGE
+     */
+    public void createState(Duration timeout) {
+        Duration limit = timeout.compareTo(FIRST_HEARTBEAT) < 0 ? timeout : FIRST_HEARTBEAT;
+        try {
+            source.change(state -> call.waiter(state, limit, "no topic was fenced")
+                    .until(() -> problem(state, Quorum.ALL), Optional::isEmpty));
+        } catch (CliException e) {
+            if (e.exitCode() == ExitCode.PERMISSION) {
+                throw e;
+            }
+            throw CliError.SOURCE_WITHOUT_BRIDGE.with(
+                    call.mirror(), "cannot create the state topic on " + source.name() + ": " + e.detail());
+        }
+    }
+
+    private Optional<String> problem(Destination state, Quorum quorum) {
+        Heartbeats heartbeats = call.heartbeats(state);
+        List<String> problems =
+                state.brokers().stream().map(node -> problem(heartbeats, node)).toList();
+        return quorum == Quorum.ANY && problems.contains("")
+                ? Optional.empty()
+                : problems.stream().filter(problem -> !problem.isEmpty()).findFirst();
+    }
+
+    private static String problem(Heartbeats heartbeats, int node) {
+        RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
+        if (heartbeat == null) {
+            // A daemon that may not write to the state topic cannot report that either.
+            return heartbeats.problem(node) + ", which is not running or lacks a permission (docs/security.md)";
+        }
+        return heartbeat.requests().contains(DaemonRequest.SwitchoverCheck.class.getSimpleName())
+                ? heartbeats.problem(node)
+                : "the daemon on node " + node + " has version " + heartbeat.daemonVersion()
+                        + ", which has no switchover";
+    }
+
+    /**
+     * Writes a hold, and returns the responses.
+     *
+     * @param interrupted said if the operator interrupts the wait
+     * @throws FailedException if a daemon of the quorum rejects the request or does not respond
+     */
+    public Collection<RecordValue.Outcome> put(Write write, Quorum quorum, Duration timeout, String interrupted) {
+        return source.change(state -> {
+            Waiter waiter = call.waiter(state, timeout, interrupted);
+            Requests requests = new Requests(call, state, call.mirror(), timeout);
+            long expiresMs = requests.expiresMs();
+            IntFunction<DaemonRequest> request = node -> new DaemonRequest.HoldRequest(
+                    node, write.topicIds(), write.hold().toText(), write.moved(), write.force(), expiresMs);
+            Map<Integer, RecordValue.Outcome> responses = new TreeMap<>();
+            Set<Integer> nodes = state.brokers();
+            do {
+                responses.putAll(exchange(requests, waiter, nodes, request, quorum));
+                // A broker that has started meanwhile may lead a partition by now.
+                nodes = new TreeSet<>(quorum == Quorum.ALL ? state.brokers() : Set.of());
+                nodes.removeAll(responses.keySet());
+            } while (!nodes.isEmpty());
+            return responses.values();
+        });
+    }
+
+    private Map<Integer, RecordValue.Outcome> exchange(
+            Requests requests, Waiter waiter, Set<Integer> nodes, IntFunction<DaemonRequest> request, Quorum quorum) {
+        Map<Integer, RecordValue.Outcome> responses = requests.await(
+                waiter,
+                requests.send(call.stamp().operationId(), nodes, request),
+                outcome -> outcome.done() == (quorum == Quorum.ANY),
+                Requests.Cleanup.REQUEST);
+        Map<Integer, RecordValue.Outcome> done = new TreeMap<>(responses);
+        done.values().removeIf(outcome -> !outcome.done());
+        if (done.isEmpty() || (quorum == Quorum.ALL && done.size() < nodes.size())) {
+            throw new FailedException(failure(nodes, responses));
+        }
+        return done;
+    }
+
+    private String failure(Set<Integer> nodes, Map<Integer, RecordValue.Outcome> responses) {
+        return responses.entrySet().stream()
+                .filter(one -> !one.getValue().done())
+                .map(one -> "node " + one.getKey() + " of " + source.name() + ": "
+                        + one.getValue().message())
+                .findFirst()
+                .orElseGet(() -> "no response from the daemons on these nodes of " + source.name() + ": "
+                        + nodes.stream()
+                                .filter(node -> !responses.containsKey(node))
+                                .toList());
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.switchover;
+
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.LiveSource;
+import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.failback.PairedCluster;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Has the mirror's coordinator compare the destination with the source of a switchover. For one thread; blocks. */
+record SwitchoverChecks(Invocation call, PairedCluster destination, boolean confirmConsumers) {
+    /**
+     * The result of a comparison.
+     *
+     * @param problem empty if nothing would be left behind
+     * @param transactionalIds empty if the coordinator did not try to list them
+     */
+    record Result(Optional<String> problem, List<String> notes, Optional<String> transactionalIds) {}
+
+    /** Throws NO_SWITCHOVER unless the coordinator is running and serves these checks. */
+    void requireCoordinator() {
+        destination
+                .change(state -> new LiveSource(call).unserved(state, DaemonRequest.SwitchoverCheck.class))
+                .ifPresent(why -> {
+                    throw CliError.NO_SWITCHOVER.with(call.mirror(), why.text());
+                });
+    }
+
+    /**
+     * Compares; the parameters are those of {@link DaemonRequest.SwitchoverCheck}.
+     *
+     * @param interrupted said if the operator interrupts the wait
+     */
+    Result run(List<String> topics, boolean fenced, long stoppedMs, Duration timeout, String interrupted) {
+        return destination
+                .change(state -> new Requests(call, state, call.mirror(), timeout)
+                        .call(
+                                expiresMs -> new DaemonRequest.SwitchoverCheck(
+                                        topics, fenced, confirmConsumers, stoppedMs, expiresMs),
+                                Requests.Cleanup.REQUEST,
+                                interrupted,
+                                (key, outcome) -> result(outcome)))
+                .orElseGet(() -> new Result(
+                        Optional.of("the mirror's coordinator on " + destination.name() + " did not respond in time"),
+                        List.of(),
+                        Optional.empty()));
+    }
+
+    private static Result result(RecordValue.Outcome outcome) {
+        return new Result(
+                outcome.done() ? Optional.empty() : Optional.of(outcome.message()),
+                outcome.details()
+                        .getOrDefault(DaemonRequest.PromotionCheck.NOTES, "")
+                        .lines()
+                        .toList(),
+                Optional.ofNullable(outcome.details().get(DaemonRequest.SwitchoverCheck.TRANSACTIONAL_IDS)));
+    }
+}

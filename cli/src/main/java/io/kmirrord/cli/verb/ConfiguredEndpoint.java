@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.Endpoint;
+import io.kmirrord.statetopic.StateTopicConfig;
+import java.util.Map;
+import java.util.Optional;
+
+/** The cluster that the options and the environment name. Immutable. */
+record ConfiguredEndpoint(ClusterOptions options, Map<String, String> environment) implements Endpoint {
+    @Override
+    public Optional<String> name() {
+        return options.cluster();
+    }
+
+    @Override
+    public StateTopicConfig config() {
+        return options.destination(environment);
+    }
+
+    @Override
+    public CliException naming(CliException failure) {
+        return options.naming(failure, environment);
+    }
+
+    @Override
+    public Endpoint peer(String name) {
+        return new ConfiguredEndpoint(ClusterOptions.of(NamedCluster.read(name, environment)), environment);
+    }
+}
