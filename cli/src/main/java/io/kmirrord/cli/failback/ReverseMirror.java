@@ -21,6 +21,7 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -91,6 +92,9 @@ public record ReverseMirror(
                         .orElse(List.of()));
         if (existing.isPresent()) {
             requireNotExcluded(direction, existing.get(), error);
+            if (forward.isEmpty()) {
+                repeatExclusions(direction, existing.get(), notes);
+            }
             String name = existing.get().mirror();
             RestorePlan restore =
                     new RestorePlan(name, RestorePlan.redundant(existing.get().definition(), includes), followed);
@@ -305,11 +309,7 @@ public record ReverseMirror(
                             + direction.active().name()
                             + " already had as the standby, because their names are not recorded; exclude them by a pattern with `mirrorctl config --add-exclude`");
         }
-        if (!local.isEmpty()) {
-            notes.add("the reverse mirror excludes these topics, which "
-                    + direction.active().name() + " already had as the standby: " + Texts.some(local)
-                    + "; to replicate one, run `mirrorctl config --remove-exclude` on that mirror");
-        }
+        noteLocal(direction, local, notes);
         return Stream.concat(
                         inherited.stream(),
                         Stream.concat(others.stream(), local.stream()).sorted())
@@ -329,17 +329,54 @@ public record ReverseMirror(
         Map<Boolean, Set<String>> onBoth = foreign.stream()
                 .filter(topic -> own.contains(topic) && Collections.frequency(foreign, topic) == 1)
                 .collect(Collectors.partitioningBy(direction.returned().existing()::containsKey, Collectors.toSet()));
-        Set<String> excluded = onBoth.getOrDefault(true, Set.of());
-        if (!excluded.isEmpty()) {
-            notes.add(
-                    "warning: the reverse mirror excludes these topics, which missed the last reversal and are writable on both clusters: "
-                            + Texts.some(excluded) + "; only if the records on "
-                            + direction.returned().name()
-                            + " are not needed, delete the topic on that cluster, run `mirrorctl config --remove-exclude`, and start it");
-        }
+        noteOnBoth(direction, onBoth.getOrDefault(true, Set.of()), notes);
         return foreign.stream()
                 .filter(topic -> !onBoth.getOrDefault(false, Set.of()).contains(topic))
                 .toList();
+    }
+
+    /** The command that excluded these topics may have failed before it printed its result. */
+    private static void repeatExclusions(Direction direction, MirrorSnapshot reverse, List<String> notes) {
+        Side active = direction.active();
+        Set<String> mirrored = mirrored(active).collect(Collectors.toSet());
+        Set<String> local =
+                active.mirrors().stream().flatMap(ReverseMirror::localTopics).collect(Collectors.toSet());
+        Map<Boolean, List<String>> byOwnership = active.existing().keySet().stream()
+                .filter(topic -> !mirrored.contains(topic))
+                .flatMap(topic -> reverse.topicNames().local(topic).stream())
+                .filter(Set.copyOf(reverse.definition().excludes())::contains)
+                .sorted()
+                .collect(Collectors.partitioningBy(reverse.topics()::containsKey));
+        noteOnBoth(
+                direction,
+                byOwnership.getOrDefault(true, List.of()).stream()
+                        .filter(direction.returned().existing()::containsKey)
+                        .toList(),
+                notes);
+        noteLocal(
+                direction,
+                byOwnership.getOrDefault(false, List.of()).stream()
+                        .filter(topic -> local.contains(reverse.sourceName(topic)))
+                        .toList(),
+                notes);
+    }
+
+    private static void noteLocal(Direction direction, Collection<String> topics, List<String> notes) {
+        if (!topics.isEmpty()) {
+            notes.add("the reverse mirror excludes these topics, which "
+                    + direction.active().name() + " already had as the standby: " + Texts.some(topics)
+                    + "; to replicate one, run `mirrorctl config --remove-exclude` on that mirror");
+        }
+    }
+
+    private static void noteOnBoth(Direction direction, Collection<String> topics, List<String> notes) {
+        if (!topics.isEmpty()) {
+            notes.add(
+                    "warning: the reverse mirror excludes these topics, which missed the last reversal and are writable on both clusters: "
+                            + Texts.some(topics) + "; only if the records on "
+                            + direction.returned().name()
+                            + " are not needed, delete the topic on that cluster, run `mirrorctl config --remove-exclude`, and start it");
+        }
     }
 
     /** Returns the matching topics that the mirror's destination had of its own while it was the standby. */

@@ -29,7 +29,7 @@ final class ClaimsIT {
 
     /** The same for {@link AdminScenarioTest}. */
     static final String ADMIN_SEEDS =
-            "1002433705,1002726149,1002258967,1000330868,1003058076,1000020284,1000000497,1451571304,1819343408,1820054370,1906101951,1380456744,1639672045,1091039583";
+            "1002433705,1002726149,1002258967,1000330868,1003058076,1000020284,1000000497,1451571304,1819343408,1820054370,1906101951,1380456744,1639672045,1091039583,1515954194";
 
     /** New seeds come in runs of one layout, because a change of layout starts new clusters. All but the last have another administrator. */
     private static final int RUN = 10;
