@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -121,6 +122,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
         flow.reversed(report.at(mirrorPointer).asText());
         includeOwnTopics(command, report);
         includeTopicsLeftBehind(report);
+        compactedBeyondTheFailover(report).forEach(this::overwrite);
         Audit audit = new Audit(flow);
         audit.onlyActiveIsWritable(command);
         audit.settle();
@@ -245,12 +247,32 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
                 .filter(row -> !row.path("arrived").asText().equals("YES"))
                 .forEach(reasons::add);
         Set<String> causes = new TreeSet<>(flow.changedAmong(reasons.toString()));
+        causes.addAll(compactedBeyondTheFailover(report));
         flow.clients().inspect(flow.standby().cluster(), Map.of()).stream()
                 .filter(damage -> damage.harm() == Harm.SHORTER_DEFAULT)
                 .map(Damage::topic)
                 .filter(reasons.toString()::contains)
                 .forEach(causes::add);
         return List.copyOf(causes);
+    }
+
+    /** Returns the tables whose unreplicated records the former source has compacted, so that a truncation would lose older keys. */
+    private List<String> compactedBeyondTheFailover(JsonNode report) {
+        List<String> failed = Operator.elements(report.path("partitions")).stream()
+                .filter(row -> row.path("reason").asText().contains("because the log cleaner has passed"))
+                .map(row -> row.path("topic").asText())
+                .toList();
+        return IntStream.rangeClosed(1, AdminStep.TOPICS)
+                .filter(number -> flow.scenario().topics().get(number) == AdminScenario.Purpose.TABLE)
+                .mapToObj(flow.scenario()::topic)
+                .filter(topic -> failed.contains(flow.standby().cluster().local(topic)))
+                .toList();
+    }
+
+    /** The advice of CUT_TO_EMPTY. */
+    private void overwrite(String topic) {
+        flow.stop(topic);
+        flow.operator().run("start", "--topics", flow.standby().cluster().local(topic), "--overwrite-local");
     }
 
     /** The documented remedy for a mirror topic that is missing, damaged, or not that of the source. */

@@ -52,6 +52,7 @@ record AdminScenario(Scenario clusters, Set<Option> options, List<Purpose> topic
                 options.add(option);
             }
         }
+        Option.addOpenings(options, new SplittableRandom(~seed));
         List<Purpose> topics = new ArrayList<>(List.of(Purpose.EVENTS));
         while (topics.size() <= AdminStep.TOPICS) {
             topics.add(Scenario.any(

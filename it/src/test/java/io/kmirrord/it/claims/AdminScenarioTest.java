@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.it.claims.AdminScenario.Purpose;
 import io.kmirrord.it.claims.AdminStep.Kind;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ final class AdminScenarioTest {
     /** Selects the scenarios in which a topic meets exactly these changes and moves. */
     private static Predicate<AdminScenario> meets(int topic, Purpose purpose, String steps) {
         return scenario -> scenario.topics().get(topic) == purpose
-                && Set.of(Option.NO_DELAYS).containsAll(scenario.options())
+                && Collections.disjoint(scenario.options(), Set.of(Option.PREFIX, Option.CONSISTENT))
                 && scenario.script().stream()
                         .filter(step -> switch (step.kind()) {
                             case WRITE, KILL_DAEMON, SETTLE -> false;

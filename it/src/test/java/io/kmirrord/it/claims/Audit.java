@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
 
 /** Compares what {@code mirrorctl} reports with what plain clients find, in a history with another administrator. It uses no code of the product. */
 record Audit(AdminFlow flow) {
@@ -79,6 +80,7 @@ record Audit(AdminFlow flow) {
         Testbed.awaitMetadata(flow.standby().site());
         Observer opened = flow.standby().cluster();
         List<Damage> damages = flow.clients().inspect(opened, before);
+        checkOpenedLog(command);
         flow.moveApplications();
         Map<String, TopicRules> after = TopicRules.of(opened);
         for (PlainClients.Rejection rejection : flow.clients().write(opened, after, AdminFlow.OLD_AND_NEW)) {
@@ -100,6 +102,20 @@ record Audit(AdminFlow flow) {
                             .formatted(command, result.exitCode(), opened.name(), damages));
         }
         activeIsIntact(command, after);
+    }
+
+    private void checkOpenedLog(String command) {
+        OpenedLogs logs = new OpenedLogs(
+                flow.scenario().options()::contains,
+                flow.active().cluster(),
+                flow.standby().cluster(),
+                flow.history()::violation);
+        TopicPartition unchanged = new TopicPartition(flow.scenario().topic(0), 0);
+        if (command.equals("failover")) {
+            logs.afterFailover(unchanged);
+        } else {
+            logs.afterPlannedMove(unchanged);
+        }
     }
 
     /** Nothing excuses damage to the active cluster. */

@@ -213,10 +213,19 @@ record Checker(Flow flow) {
                         .noneMatch(TRANSIENT::contains);
     }
 
+    /** Returns whether the plan of a consistent failover has a point for the topic, which shows that it is recorded. */
+    boolean isRecorded(String topic) {
+        JsonNode plan = flow.operator()
+                .report("plan", "failover", flow.operator().mirror(), "--consistent", "--timeout", "10s");
+        return plan.findParents("status").stream()
+                .anyMatch(set -> set.path("status").asText().equals("READY")
+                        && set.path("topics").toString().contains(topic + '"'));
+    }
+
     /** A set needs every topic that its transactions use, and waits for its own transactions from before the recording. */
     private boolean applicationsCanBlockTheirSet() {
         return (!flow.isReversed() && flow.applications().hasConflicts())
-                || flow.writers().hasOpenTransaction();
+                || (flow.writers().hasOpenTransaction() && flow.recordingMayBeYounger());
     }
 
     /** A record that the ledger has dropped since the argument was read may have been compacted. */

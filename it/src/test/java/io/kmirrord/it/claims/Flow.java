@@ -20,6 +20,7 @@ final class Flow implements AutoCloseable {
     private Observer destination;
     private Operator operator;
     private boolean mirrored = true;
+    private boolean recordingMayBeYounger;
 
     /** The name is that of the mirror on east; with a dash, it starts the names of all topics and groups. */
     Flow(String name, Set<Option> options, Testbed testbed, History history) {
@@ -87,6 +88,15 @@ final class Flow implements AutoCloseable {
     /** Returns false after a stop that no reverse mirror followed, and after a switchover that did not complete. */
     boolean isMirrored() {
         return mirrored;
+    }
+
+    /** Returns whether the recording for a consistent failover can have started after a transaction. */
+    boolean recordingMayBeYounger() {
+        return recordingMayBeYounger;
+    }
+
+    void recordingMayStart() {
+        recordingMayBeYounger = true;
     }
 
     void stopped() {

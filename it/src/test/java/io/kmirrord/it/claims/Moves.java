@@ -47,6 +47,7 @@ record Moves(Flow flow, Faults faults) {
     }
 
     void failover() {
+        Optional<Overtaking> overtaking = Overtaking.cause(flow);
         faults.cutOffSource();
         flow.limited().ifPresent(LimitedTopic::writeUntilClosed);
         flow.writers().burst(flow.applications().first(), 25);
@@ -59,12 +60,15 @@ record Moves(Flow flow, Faults faults) {
         }
         if (exitCode == 0) {
             flow.checker().transactionsAreWhole();
+            overtaking.ifPresent(Overtaking::check);
         } else if (exitCode == REJECTED) {
             exitCode = runFailover("failover");
         }
         if (exitCode != 0 && exitCode != PARTIAL_SUCCESS) {
             flow.violation("failover exits with " + exitCode + " although the destination is complete");
         }
+        new OpenedLogs(flow::has, flow.source(), flow.destination(), flow::violation)
+                .afterFailover(flow.applications().first());
         flow.writers().finish();
         flow.ledger().failedOver(flow.destination().records(IsolationLevel.READ_COMMITTED));
         flow.stopped();

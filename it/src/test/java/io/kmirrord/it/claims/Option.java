@@ -2,7 +2,10 @@
 package io.kmirrord.it.claims;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
 
 /** A property that a seed can give to a mirror or to its topics. */
 enum Option {
@@ -33,7 +36,16 @@ enum Option {
                     "0")),
     /** The mirror has a {@link LimitedTopic} with a limit of 5 s. */
     RPO_TIME(4, Map.of()),
-    RPO_ZERO(4, Map.of());
+    RPO_ZERO(4, Map.of()),
+    /** No stop appends a mark. */
+    UNMARKED(4, Map.of("unmarked.topics", ".*")),
+    /** State logs get a mark too, because a gap needs one. */
+    OFFSET_GAP(3, Map.of("failover.offset.gap", "100000", "unmarked.state.logs", "false")),
+    /** The second topic depends on the first. Needs {@link #CONSISTENT}. */
+    ORDERED(2, Map.of("consistent.failover.order", ".*(-|t)0>.*(-|t)1(-compacted)?"));
+
+    /** These decide how partitions open. A generator of their own keeps the other choices of the pinned seeds. */
+    static final List<Option> OPENINGS = List.of(UNMARKED, OFFSET_GAP, ORDERED);
 
     static final String TOPIC_PREFIX = "west.";
 
@@ -49,5 +61,16 @@ enum Option {
     Option(int rarity, Map<String, String> settings) {
         this.rarity = rarity;
         this.settings = settings;
+    }
+
+    /** Adds some of the {@link #OPENINGS} that fit a mirror's options. */
+    static void addOpenings(Set<Option> options, SplittableRandom random) {
+        OPENINGS.stream().filter(option -> random.nextInt(option.rarity) == 0).forEach(options::add);
+        if (options.contains(UNMARKED)) {
+            options.remove(OFFSET_GAP);
+        }
+        if (!options.contains(CONSISTENT)) {
+            options.remove(ORDERED);
+        }
     }
 }

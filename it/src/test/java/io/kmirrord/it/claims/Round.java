@@ -13,6 +13,14 @@ import org.apache.kafka.common.TopicPartition;
 final class Round implements AutoCloseable {
     private static final int GROUPS = 3;
 
+    /** After these, the coordinator may be unable to continue its recording. */
+    private static final Set<Step.Action> INTERRUPTIONS = Set.of(
+            Step.Action.NETWORK_FAULT,
+            Step.Action.KILL_DAEMON,
+            Step.Action.KILL_BROKER,
+            Step.Action.ROLLING_RESTART,
+            Step.Action.RESTORE);
+
     private final Scenario scenario;
     private final Testbed testbed;
     private final Faults faults;
@@ -40,6 +48,9 @@ final class Round implements AutoCloseable {
         }
         for (Step step : scenario.script()) {
             history.add(step.toString());
+            if (INTERRUPTIONS.contains(step.action())) {
+                flows.forEach(Flow::recordingMayStart);
+            }
             perform(step, step.mirrorAmong(flows));
             flows.stream()
                     .filter(Flow::isMirrored)
@@ -59,7 +70,7 @@ final class Round implements AutoCloseable {
         switch (step.action()) {
             case BURST -> flow.writers().burst(partition, 1 + step.choice() / 3);
             case SLOW_PRODUCER -> flow.writers().slowProducer(partition);
-            case OPEN_TRANSACTION -> flow.writers().writeInTransaction(partition);
+            case OPEN_TRANSACTION -> writeInTransaction(flow, partition);
             case END_TRANSACTION -> flow.writers().endTransaction(step.choice() % 3 != 0);
             case COMMIT_OFFSETS -> applications.commitOffset(step.choice() % GROUPS, partition);
             case NEW_TOPIC -> applications.newTopic(1 + step.choice() % 2);
@@ -89,6 +100,15 @@ final class Round implements AutoCloseable {
             case FAILOVER -> move(Moves::failover);
             case FAILBACK -> move(Moves::failback);
         }
+    }
+
+    private static void writeInTransaction(Flow flow, TopicPartition partition) {
+        if (flow.has(Option.CONSISTENT)
+                && !flow.recordingMayBeYounger()
+                && !flow.checker().isRecorded(partition.topic())) {
+            flow.recordingMayStart();
+        }
+        flow.writers().writeInTransaction(partition);
     }
 
     private static void pause(Flow flow, TopicPartition partition) {

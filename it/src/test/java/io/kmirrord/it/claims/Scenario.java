@@ -38,9 +38,12 @@ record Scenario(long seed, Layout layout, Defaults west, Defaults east, List<Set
                 any(random, List.of("CreateTime", "CreateTime", "LogAppendTime")));
         // A generator of its own keeps the other choices of the pinned seeds.
         SplittableRandom limits = new SplittableRandom(~seed);
+        SplittableRandom openings = new SplittableRandom(~seed).split();
         List<Set<Option>> mirrors = new ArrayList<>();
         for (int left = any(random, List.of(1, 1, 2, 2, 3)); left > 0; left--) {
-            mirrors.add(options(random, limits, layout));
+            Set<Option> options = options(random, limits, layout);
+            Option.addOpenings(options, openings);
+            mirrors.add(Collections.unmodifiableSet(options));
         }
         if (layout == Layout.ONE_TO_TIERED && mirrors.stream().noneMatch(options -> options.contains(Option.TIERED))) {
             layout = Layout.ONE_TO_ONE;
@@ -52,7 +55,7 @@ record Scenario(long seed, Layout layout, Defaults west, Defaults east, List<Set
         Set<Option> options = EnumSet.noneOf(Option.class);
         for (Option option : Option.values()) {
             boolean isLimit = option == Option.RPO_TIME || option == Option.RPO_ZERO;
-            if ((isLimit ? limits : random).nextInt(option.rarity) == 0) {
+            if (!Option.OPENINGS.contains(option) && (isLimit ? limits : random).nextInt(option.rarity) == 0) {
                 options.add(option);
             }
         }
@@ -70,7 +73,7 @@ record Scenario(long seed, Layout layout, Defaults west, Defaults east, List<Set
         if (options.contains(Option.FROM_TIME) || options.contains(Option.FROM_LATEST)) {
             options.remove(Option.COMPACTED);
         }
-        return Collections.unmodifiableSet(options);
+        return options;
     }
 
     static <T> T any(SplittableRandom random, List<T> candidates) {

@@ -89,6 +89,11 @@ final class ScenarioTest {
                         scenario -> has(scenario, move) && anyMirror(scenario, options -> options.contains(limit)));
             }
         }
+        for (Option opening : Option.OPENINGS) {
+            cases.put(
+                    "a failover with " + opening,
+                    scenario -> has(scenario, FAILOVER) && anyMirror(scenario, options -> options.contains(opening)));
+        }
         IntStream.rangeClosed(1, 3)
                 .forEach(count -> cases.put(
                         count + " mirrors", scenario -> scenario.mirrors().size() == count));

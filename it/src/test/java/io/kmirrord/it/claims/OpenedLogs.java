@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.claims;
+
+import io.kmirrord.it.claims.Ledger.Position;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Checks what applications that keep their own offsets find in a partition that has just opened, before any of them writes.
+ *
+ * @param former the cluster that the applications leave
+ */
+record OpenedLogs(Predicate<Option> options, Observer former, Observer opened, Consumer<String> violation) {
+    /** Without a mark, a lossless move adds nothing to the log, so a reader that waits for its last offset is satisfied as before. */
+    void afterPlannedMove(TopicPartition partition) {
+        if (options.test(Option.UNMARKED)
+                && !opened.records(IsolationLevel.READ_UNCOMMITTED)
+                        .containsKey(new Position(partition, end(opened, partition) - 1))) {
+            violation.accept("no consumer receives the last offset of " + partition + ", which is unmarked");
+        }
+    }
+
+    /** With a gap, no offset that the source has assigned is assigned again. */
+    void afterFailover(TopicPartition partition) {
+        if (options.test(Option.OFFSET_GAP) && end(opened, partition) < end(former, partition)) {
+            violation.accept("despite its gap, %s opens at %d, below the source's %d"
+                    .formatted(partition, end(opened, partition), end(former, partition)));
+        }
+    }
+
+    private static long end(Observer cluster, TopicPartition partition) {
+        return cluster.offset(partition, OffsetSpec.latest());
+    }
+}
