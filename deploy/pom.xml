@@ -375,6 +375,18 @@
                 </data>
                 <data>
                   <type>directory</type>
+                  <src>${project.basedir}/haproxy</src>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/share/kmirrord/haproxy</prefix>
+                    <user>root</user>
+                    <group>root</group>
+                    <filemode>644</filemode>
+                    <dirmode>755</dirmode>
+                  </mapper>
+                </data>
+                <data>
+                  <type>directory</type>
                   <src>${project.basedir}/prometheus</src>
                   <mapper>
                     <type>perm</type>

@@ -65,6 +65,11 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
+      <directory>haproxy</directory>
+      <outputDirectory>haproxy</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>prometheus</directory>
       <outputDirectory>prometheus</outputDirectory>
       <fileMode>0644</fileMode>

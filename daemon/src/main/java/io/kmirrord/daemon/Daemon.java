@@ -12,6 +12,7 @@ import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
 import io.kmirrord.daemon.partition.EffectObserver;
 import io.kmirrord.daemon.partition.NodeWatch;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.writable.Activities;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statetopic.Health;
@@ -172,7 +173,10 @@ final class Daemon implements AutoCloseable {
 
     private void complain(@Nullable Throwable problem) {
         String text = String.valueOf(problem == null ? null : problem.getMessage());
-        status.topicProblem(text);
+        status.topicProblem(
+                text,
+                problem instanceof StateTopicException failure
+                        && failure.reason() == StateTopicException.Reason.NOT_FOUND);
         if (!text.equals(lastProblem)) {
             LOG.warn("failed to open the state topic; retrying: {}", text);
             lastProblem = text;
@@ -185,6 +189,7 @@ final class Daemon implements AutoCloseable {
                 config, network, bridge, pace, metrics, status, node, shards, io, hello, topic, addresses, observer,
                 fatal);
         running = started;
+        status.activities(new Activities(topic, bridge, System::currentTimeMillis));
         node.repeat(
                 () -> {
                     if (!closed && topic.health().state() == Health.State.LOST) {

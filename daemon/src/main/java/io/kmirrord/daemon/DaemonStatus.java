@@ -9,6 +9,8 @@ import io.kmirrord.daemon.monitoring.metrics.PartitionRow;
 import io.kmirrord.daemon.partition.ActorStatus;
 import io.kmirrord.daemon.partition.NodeWatch;
 import io.kmirrord.daemon.verify.VerifyFigures;
+import io.kmirrord.daemon.writable.Activities;
+import io.kmirrord.daemon.writable.Activity;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.protocol.security.ClientCertificate;
 import io.kmirrord.statemachine.PartitionId;
@@ -37,6 +39,8 @@ final class DaemonStatus implements MetricsSource {
     private volatile Response.@Nullable Hello hello;
     private volatile @Nullable StateTopic topic;
     private volatile String topicProblem = "not opened yet";
+    private volatile boolean topicAbsent;
+    private volatile @Nullable Activities activities;
     private volatile Supplier<CompletableFuture<List<ActorStatus>>> actors =
             () -> CompletableFuture.completedFuture(List.of());
     private volatile Supplier<CompletableFuture<List<DaemonSnapshot.Ownership>>> ownership =
@@ -64,8 +68,24 @@ final class DaemonStatus implements MetricsSource {
         hello = answer;
     }
 
-    void topicProblem(String text) {
+    void topicProblem(String text, boolean absent) {
         topicProblem = text;
+        topicAbsent = absent;
+    }
+
+    void activities(Activities present) {
+        activities = present;
+    }
+
+    @Override
+    public CompletableFuture<Activity> activity(String mirror) {
+        Activities present = activities;
+        if (present != null) {
+            return present.of(mirror);
+        }
+        return topicAbsent
+                ? CompletableFuture.completedFuture(Activity.NONE)
+                : CompletableFuture.failedFuture(new IllegalStateException("state topic not healthy: " + topicProblem));
     }
 
     void running(

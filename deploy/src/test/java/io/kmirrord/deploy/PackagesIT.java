@@ -43,6 +43,7 @@ final class PackagesIT {
                 "docs/runbooks/alerts.md",
                 "etc/example.properties",
                 "grafana/overview.json",
+                "haproxy/haproxy.cfg",
                 "prometheus/kmirrord.rules.yml")) {
             assertThat(root.resolve(file)).isRegularFile();
         }

@@ -312,7 +312,9 @@ final class RoundTripTest {
         assertThat(back.excludes().matches("a-2")).isEqualTo(onBothClusters);
         assertThat(back.notes().toString().contains("writable on both clusters: a-2;"))
                 .isEqualTo(onBothClusters);
-reverse(west, "east", east, "a-1");
-assertThat(plan(west, east, "a-1").notes().toString().contains("writable on both clusters: a-2;")).as("when the command is repeated").isEqualTo(onBothClusters);
+        reverse(west, "east", east, "a-1");
+        assertThat(plan(west, east, "a-1").notes().toString().contains("writable on both clusters: a-2;"))
+                .as("when the command is repeated")
+                .isEqualTo(onBothClusters);
     }
 }

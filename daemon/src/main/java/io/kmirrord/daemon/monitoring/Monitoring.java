@@ -55,7 +55,8 @@ public final class Monitoring implements AutoCloseable {
                             () -> HealthChecks.readiness(snapshots.current()),
                             () -> Stream.concat(
                                             HealthChecks.notes(snapshots.current()).stream(), engine.notes().stream())
-                                    .toList()));
+                                    .toList(),
+                            mirror -> engine.activity(mirror)));
         } catch (IOException e) {
             metrics.close();
             throw e;

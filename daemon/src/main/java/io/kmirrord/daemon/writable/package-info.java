@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Confirms the result of a stop on the local broker: whether it would admit a client's write.
+ * Confirms the result of a stop on the local broker: whether it would admit a client's write, and so whether this cluster is the active one.
  *
  * <p>Threads: requests block, and take turns on kmirrord-writable.
  */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.monitoring.http;
 
+import io.kmirrord.daemon.writable.Activity;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -12,20 +15,27 @@ import java.util.function.Supplier;
  * @param liveness reasons to restart the process, empty if there are none
  * @param readiness reasons why the daemon cannot mirror now, empty if there are none
  * @param notes what an operator should know besides, empty if there is nothing
+ * @param activity takes the name of a mirror, and does not block
  */
 public record MonitoringPages(
         Supplier<String> metrics,
         Supplier<List<String>> liveness,
         Supplier<List<String>> readiness,
-        Supplier<List<String>> notes) {
+        Supplier<List<String>> notes,
+        Function<String, CompletableFuture<Activity>> activity) {
 
     /** Pages by path. */
     Page page(String path) {
+        if (path.startsWith(ActivePage.PREFIX)) {
+            return ActivePage.of(activity.apply(path.substring(ActivePage.PREFIX.length())));
+        }
         return switch (path) {
             case "/metrics" -> Page.metrics(metrics.get());
             case "/healthz" -> Page.verdict(liveness.get(), notes.get());
             case "/readyz" -> Page.verdict(readiness.get(), notes.get());
-            default -> Page.error(404, path + " was not found; available paths: /metrics, /healthz and /readyz");
+            default ->
+                Page.error(
+                        404, path + " was not found; available paths: /metrics, /healthz, /readyz and /active/MIRROR");
         };
     }
 }

@@ -13,10 +13,14 @@ import java.util.TreeMap;
  * @param status of HTTP
  * @param contentType value of the header
  */
-record Page(int status, String contentType, String body) {
+record Page(int status, String contentType, String body, Map<String, String> headers) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
+
+    Page(int status, String contentType, String body) {
+        this(status, contentType, body, Map.of());
+    }
 
     static Page metrics(String exposition) {
         return new Page(OK, "text/plain; version=0.0.4; charset=utf-8", exposition);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Serves /metrics, /healthz and /readyz.
+ * Serves /metrics, /healthz, /readyz and /active.
  *
  * <p>Threads: up to four kmirrord-http-N. They wait for the engine, always with a deadline.
  */

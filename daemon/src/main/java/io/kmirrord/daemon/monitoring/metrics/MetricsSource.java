@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.monitoring.metrics;
 
+import io.kmirrord.daemon.writable.Activity;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Registered by the engine: returns its state. */
@@ -19,5 +21,10 @@ public interface MetricsSource {
     /** Returns additional lines for the {@code notes} of the health pages. Called from any thread; must not block. */
     default List<String> notes() {
         return List.of();
+    }
+
+    /** Returns the role of this cluster for a mirror, or fails if it is unknown. Called from any thread; must not block. */
+    default CompletableFuture<Activity> activity(String mirror) {
+        return CompletableFuture.failedFuture(new IllegalStateException("the daemon is starting"));
     }
 }

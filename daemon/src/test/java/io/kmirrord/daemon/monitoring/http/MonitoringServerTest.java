@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +42,12 @@ final class MonitoringServerTest {
         listen = new Endpoint("127.0.0.1", FreePorts.pick(1, new Random()).get(0));
         server = new MonitoringServer(
                 listen,
-                new MonitoringPages(() -> "up 1\n", () -> problems, () -> List.of("bridge \"b\" away"), List::of));
+                new MonitoringPages(
+                        () -> "up 1\n",
+                        () -> problems,
+                        () -> List.of("bridge \"b\" away"),
+                        List::of,
+                        mirror -> new CompletableFuture<>()));
     }
 
     @AfterEach
@@ -81,7 +88,7 @@ final class MonitoringServerTest {
     void whatIsNotServedIsRefusedByName() throws IOException, InterruptedException {
         HttpResponse<String> missing = send(to("/admin").build());
         assertThat(missing.statusCode()).isEqualTo(404);
-        assertThat(missing.body()).contains("/admin was not found", "/metrics, /healthz and /readyz");
+        assertThat(missing.body()).contains("/admin was not found", "/metrics, /healthz, /readyz");
         HttpResponse<String> delete = send(to("/metrics").DELETE().build());
         assertThat(delete.statusCode()).isEqualTo(405);
         assertThat(delete.headers().firstValue("Allow")).hasValue("GET, HEAD");
@@ -123,7 +130,8 @@ final class MonitoringServerTest {
                         },
                         List::of,
                         List::of,
-                        List::of));
+                        List::of,
+                        mirror -> new CompletableFuture<>()));
         assertThat(send(to("/metrics").build()).statusCode()).isEqualTo(500);
         assertThat(send(to("/healthz").build()).statusCode()).isEqualTo(200);
     }
@@ -145,8 +153,10 @@ final class MonitoringServerTest {
 
     @Test
     void aTakenPortIsNamedWithWhatToDo() {
-        assertThatThrownBy(
-                        () -> new MonitoringServer(listen, new MonitoringPages(() -> "", List::of, List::of, List::of)))
+        assertThatThrownBy(() -> new MonitoringServer(
+                        listen,
+                        new MonitoringPages(
+                                () -> "", List::of, List::of, List::of, mirror -> new CompletableFuture<>())))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("cannot listen on http.listen = '" + listen + "': Address already in use")
                 .hasMessageContaining("each daemon on a host needs its own port");
@@ -156,7 +166,8 @@ final class MonitoringServerTest {
     void anUnknownHostIsNamedToo() {
         assertThatThrownBy(() -> new MonitoringServer(
                         new Endpoint("no-such-host.invalid", 1),
-                        new MonitoringPages(() -> "", List::of, List::of, List::of)))
+                        new MonitoringPages(
+                                () -> "", List::of, List::of, List::of, mirror -> new CompletableFuture<>())))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("cannot listen on http.listen = 'no-such-host.invalid:1'");
     }
@@ -175,7 +186,8 @@ final class MonitoringServerTest {
                         },
                         List::of,
                         List::of,
-                        List::of));
+                        List::of,
+                        mirror -> new CompletableFuture<>()));
         var answer = client.sendAsync(to("/metrics").build(), HttpResponse.BodyHandlers.ofString());
         assertThat(entered.await(30, TimeUnit.SECONDS)).isTrue();
         long from = System.nanoTime();
@@ -194,5 +206,14 @@ final class MonitoringServerTest {
                 released = release.getCount() == 0;
             }
         }
+    }
+
+    @Test
+    void anUnknownRoleIsUnavailableAndHasNoHeaderThatMovesClients() throws IOException, InterruptedException {
+        HttpResponse<String> response = send(to("/active/west").build());
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.body()).startsWith("unknown: ");
+        assertThat(response.headers().map().keySet())
+                .noneMatch(name -> name.toLowerCase(Locale.ROOT).startsWith("kmirrord"));
     }
 }

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.writable;
+
+import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import io.kmirrord.statetopic.Health;
+import io.kmirrord.statetopic.StateTopic;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * Reads the {@link Activity} of mirrors from the state topic and the local bridge. Thread-safe.
+ *
+ * @param nowMs wall clock
+ */
+public record Activities(StateTopic topic, BridgeClient bridge, LongSupplier nowMs) {
+    private record Topics(List<DesiredTopic> all, Set<String> drilled) {}
+
+    /** Does not block. Fails if the state topic or the bridge is unusable, because an outdated role would move clients. */
+    public CompletableFuture<Activity> of(String mirror) {
+        Health health = topic.health();
+        if (!health.isHealthy()) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("state topic not healthy: " + health.text()));
+        }
+        return topic.read(view -> new Topics(List.copyOf(view.topics(mirror).values()), view.drilled(mirror)))
+                .thenCompose(this::judge);
+    }
+
+    private CompletableFuture<Activity> judge(Topics topics) {
+        return bridge.send(new Request.Describe(List.of()), Response.Description.class)
+                .thenCombine(
+                        bridge.send(new Request.DescribeHolds(List.of()), Response.Holds.class),
+                        (node, held) -> Activity.of(
+                                topics.all(), topics.drilled(), node.fences(), held.holds(), nowMs.getAsLong()));
+    }
+}
