@@ -22,9 +22,10 @@ x-kafka-environment: &kafka-environment
   KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS: "3"
   KAFKA_TRANSACTION_STATE_LOG_NUM_PARTITIONS: "3"
   KAFKA_PROCESS_ROLES: broker,controller
-  KAFKA_LISTENERS: INTERNAL://:9092,HOST://:19092,CONTROLLER://:9093
-  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:PLAINTEXT,HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
-  KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
+  KAFKA_LISTENERS: INTERNAL://:9092,REPLICATION://:9094,HOST://:19092,CONTROLLER://:9093
+  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:PLAINTEXT,REPLICATION:PLAINTEXT,HOST:PLAINTEXT,CONTROLLER:PLAINTEXT
+  # A switchover cannot move the clients of the brokers' own listener.
+  KAFKA_INTER_BROKER_LISTENER_NAME: REPLICATION
   KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
   KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS: "0"
 
@@ -77,7 +78,7 @@ services:
     environment:
       <<: *west
       KAFKA_NODE_ID: "1"
-      KAFKA_ADVERTISED_LISTENERS: INTERNAL://west-1:9092,HOST://localhost:19091
+      KAFKA_ADVERTISED_LISTENERS: INTERNAL://west-1:9092,REPLICATION://west-1:9094,HOST://localhost:19091
     ports:
       - "127.0.0.1:19091:19092"
     volumes:
@@ -102,7 +103,7 @@ services:
     environment:
       <<: *east
       KAFKA_NODE_ID: "1"
-      KAFKA_ADVERTISED_LISTENERS: INTERNAL://east-1:9092,HOST://localhost:19092
+      KAFKA_ADVERTISED_LISTENERS: INTERNAL://east-1:9092,REPLICATION://east-1:9094,HOST://localhost:19092
     ports:
       - "127.0.0.1:19092:19092"
     volumes:
@@ -127,7 +128,7 @@ services:
     environment:
       <<: *east
       KAFKA_NODE_ID: "2"
-      KAFKA_ADVERTISED_LISTENERS: INTERNAL://east-2:9092,HOST://localhost:19093
+      KAFKA_ADVERTISED_LISTENERS: INTERNAL://east-2:9092,REPLICATION://east-2:9094,HOST://localhost:19093
     ports:
       - "127.0.0.1:19093:19092"
     volumes:
@@ -152,7 +153,7 @@ services:
     environment:
       <<: *east
       KAFKA_NODE_ID: "3"
-      KAFKA_ADVERTISED_LISTENERS: INTERNAL://east-3:9092,HOST://localhost:19094
+      KAFKA_ADVERTISED_LISTENERS: INTERNAL://east-3:9092,REPLICATION://east-3:9094,HOST://localhost:19094
     ports:
       - "127.0.0.1:19094:19092"
     volumes:
@@ -171,6 +172,13 @@ services:
       - ./config/east.properties:/etc/kmirrord/kmirrord.properties:ro
     configs:
       - {source: west-profile, target: /etc/kmirrord/sources/west.properties}
+
+  # The clients' bootstrap address.
+  kafka:
+    image: haproxy:2.8
+    restart: unless-stopped
+    volumes:
+      - ../deploy/haproxy/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro
 
   producer:
     <<: *client

@@ -2,5 +2,7 @@
 services:
   prometheus:
     image: kmirrord-stand-in-prometheus
+  kafka:
+    image: kmirrord-stand-in-haproxy
   grafana:
     profiles: [unavailable]

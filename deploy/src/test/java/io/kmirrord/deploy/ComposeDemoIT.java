@@ -116,7 +116,7 @@ final class ComposeDemoIT {
         System.out.println(output);
         if (disaster) {
             demo("compose up --detach --wait --no-deps --force-recreate west-1-kmirrord");
-        } else if (step.startsWith("clients ")) {
+        } else if (step.contains(" switchover ") || step.contains(" failover ")) {
             awaitTraffic();
         } else if (step.contains(" plan failback ")) {
             Matcher loss = LOSS.matcher(output);
