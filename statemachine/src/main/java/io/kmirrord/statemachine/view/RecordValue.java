@@ -36,7 +36,7 @@ public sealed interface RecordValue
         return 0;
     }
 
-    /** Of several values of one key the latest wins. */
+    /** The last value of a key wins, as in compaction: a clock can be set back. The time only orders different keys. */
     sealed interface Dated extends RecordValue {
         long atMs();
 

@@ -46,7 +46,7 @@ public final class StateView {
     private final Map<String, NavigableMap<String, DesiredTopic>> newestTopics = new HashMap<>();
 
     /**
-     * Takes a record. Idempotent. Values of one key may come in any order; its tombstone comes last.
+     * Takes a record. Idempotent. Values of one key may come in any order, unless they are dated; its tombstone comes last.
      *
      * @throws IllegalArgumentException if the value is not one for the key
      */
@@ -64,6 +64,8 @@ public final class StateView {
             newestTopics.remove(it.mirror());
         } else if (value == null) {
             others.remove(key);
+        } else if (value instanceof RecordValue.Dated) {
+            others.put(key, value);
         } else {
             others.merge(key, value, StateView::greater);
         }

@@ -237,4 +237,22 @@ final class StateViewTest {
         assertThatThrownBy(() -> new StateView().apply(record))
                 .hasMessageContaining("value Mirror for key Heartbeat[nodeId=1]");
     }
+
+    @Test
+    void aReportFromAfterTheClockWasSetBackReplacesTheEarlierOne() {
+        RecordKey key = new RecordKey.SyncReport("west", "groups", 1);
+        RecordValue.SyncReport later = new RecordValue.SyncReport(List.of(), Map.of("ROUND_FAILED", 1), 1_000);
+        StateView view = view(
+                new StateRecord(key, new RecordValue.SyncReport(List.of(), Map.of(), 9_000)),
+                new StateRecord(key, later));
+        assertThat(view.newestSyncReports("west")).containsEntry("groups", later);
+    }
+
+    @Test
+    void aLineageFromACoordinatorWithASlowerClockReadsTheSameAfterCompaction() {
+        RecordKey key = new RecordKey.Lineage("west", "a");
+        StateRecord first = new StateRecord(key, new RecordValue.Lineage(List.of(), 9_000));
+        StateRecord last = new StateRecord(key, new RecordValue.Lineage(List.of(), 1_000));
+        assertThat(view(first, last).lineages("west")).isEqualTo(view(last).lineages("west"));
+    }
 }
