@@ -77,11 +77,12 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
     }
 
     Step epochAnswered(Event.EpochAnswered event) {
-        return at instanceof Alignment.Asking asking
-                ? exchange(
-                        asking.log(),
-                        EpochExchange.answer(asking.log(), asking.requested(), event.epoch(), event.endOffset()))
-                : Step.reject(state, event);
+        if (!(at instanceof Alignment.Asking asking)) {
+            return Step.reject(state, event);
+        }
+        EpochExchange.Ask asked = asking.requested();
+        int epoch = event.compacted() && event.endOffset() >= asked.candidate() ? asked.epoch() : event.epoch();
+        return exchange(asking.log(), EpochExchange.answer(asking.log(), asked, epoch, event.endOffset()));
     }
 
     private Step exchange(LocalLog log, EpochExchange.Progress progress) {

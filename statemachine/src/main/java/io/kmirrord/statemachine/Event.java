@@ -96,8 +96,16 @@ public sealed interface Event {
         }
     }
 
-    /** Largest epoch of the source not above the one asked and where it ends; (-1, -1) if it has none. */
-    record EpochAnswered(EffectId id, int epoch, long endOffset) implements Result {
+    /**
+     * Largest epoch of the source not above the one asked and where it ends; (-1, -1) if it has none.
+     *
+     * @param compacted whether batches show that compaction explains the missing epochs (hazards.md#compacted-epoch)
+     */
+    record EpochAnswered(EffectId id, int epoch, long endOffset, boolean compacted) implements Result {
+        public EpochAnswered(EffectId id, int epoch, long endOffset) {
+            this(id, epoch, endOffset, false);
+        }
+
         @Override
         public <R> R accept(EventHandler<R> handler) {
             return handler.epochAnswered(this);

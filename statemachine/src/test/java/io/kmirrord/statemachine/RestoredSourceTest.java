@@ -122,4 +122,23 @@ final class RestoredSourceTest {
         requireUntouched(failingBack(false, lmo).differsFrom(120), FailureCode.TAIL_DIFFERS);
         requireTruncatedTo120(failingBack(true, lmo).differsFrom(120), SalvageReason.PREPARING);
     }
+
+    private static Walk failingBackOverAMissingEpoch(long nextEpochStart, boolean compacted) {
+        return new Walk()
+                .lead(20, new DesiredState(1, 0, Desired.MIRRORING, false, true))
+                .position(new SourcePosition.Known(7, 180, 0), 9)
+                .fenced()
+                .described(log(200, new EpochStart(5, 0), new EpochStart(7, 120)))
+                .result(id -> new Event.EpochAnswered(id, 5, nextEpochStart, compacted));
+    }
+
+    @Test
+    void aFailbackKeepsAnEpochOnlyIfTheSourceCompactedAllOfItAway() {
+        Walk kept = failingBackOverAMissingEpoch(180, true);
+        assertThat(kept.last().effects()).containsExactly(new Effect.CompareTail(kept.id(), 180));
+        Walk unproven = failingBackOverAMissingEpoch(180, false);
+        assertThat(unproven.last().effects()).containsExactly(new Effect.AskSourceEpoch(unproven.id(), 5));
+        Walk overwritten = failingBackOverAMissingEpoch(179, true);
+        assertThat(overwritten.last().effects()).containsExactly(new Effect.AskSourceEpoch(overwritten.id(), 5));
+    }
 }

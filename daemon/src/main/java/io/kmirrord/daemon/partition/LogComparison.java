@@ -33,6 +33,22 @@ record LogComparison(
                         .thenApply(done -> new LastBatch(tail(done), last.orElse(null), done.commonEnd())));
     }
 
+    /**
+     * Returns whether the source has no batch from {@code from} to {@code end}, exclusive, and the last batch below that both logs have
+     * is equal. The leader epochs disagree here, so a batch that cannot be compared is not enough.
+     *
+     * @param start of the local log
+     */
+    CompletableFuture<Boolean> isCompacted(long start, long from, long end) {
+        if (from <= start || from >= end) {
+            return completedFuture(false);
+        }
+        return source.apply(from)
+                .thenCompose(next -> next.isPresent() && next.get().baseOffset() >= end
+                        ? between(start, from).thenApply(last -> last.tail() == Tail.EQUAL)
+                        : completedFuture(false));
+    }
+
     private static Tail tail(BatchSearch done) {
         if (done.differs()) {
             return Tail.DIFFERENT;

@@ -111,6 +111,7 @@ final class MirrorRuntime implements AutoCloseable {
                 parts.bridge(),
                 connection.client(),
                 target -> comparisons.lastBatch(MirrorPartition.of(target)),
+                (target, epoch, end) -> comparisons.isCompacted(MirrorPartition.of(target), epoch, end),
                 parts.limits(),
                 parts.fetchOptions(),
                 parts.partitionMaxBytes(),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.replication.BatchRange;
 import io.kmirrord.daemon.replication.Blockers;
 import io.kmirrord.daemon.replication.LastBatch;
@@ -152,16 +153,31 @@ final class SourceEffects {
                         source.topic(partition).thenCompose(topic -> epochEnd(source, topic, partition, effect)));
     }
 
-    private static CompletableFuture<Event> epochEnd(
+    private CompletableFuture<Event> epochEnd(
             MirrorSource source, SourceTopic topic, MirrorPartition partition, Effect.AskSourceEpoch effect) {
         TopicPartition name = name(partition);
         EpochQuery query = new EpochQuery(partition(topic, partition).epoch(), effect.epoch());
-        return source.client().endOffsetsForEpoch(Map.of(name, query)).thenApply(answers -> {
+        return source.client().endOffsetsForEpoch(Map.of(name, query)).thenCompose(answers -> {
             EpochEnd end = answers.get(name);
             check(end == null ? Errors.UNKNOWN_SERVER_ERROR : end.error(), "end of epoch " + effect.epoch());
-            return end == null
-                    ? new Event.EpochAnswered(effect.id(), -1, -1)
-                    : new Event.EpochAnswered(effect.id(), end.leaderEpoch(), end.endOffset());
+            int epoch = end == null ? -1 : end.leaderEpoch();
+            long endOffset = end == null ? -1 : end.endOffset();
+            CompletableFuture<Boolean> compacted = epoch >= 0 && epoch < effect.epoch()
+                    ? isCompacted(partition, epoch, endOffset)
+                    : CompletableFuture.completedFuture(false);
+            return compacted.thenApply(gone -> new Event.EpochAnswered(effect.id(), epoch, endOffset, gone));
+        });
+    }
+
+    /** See {@link io.kmirrord.daemon.replication.CopySettings.CompactedEpochs}. */
+    CompletableFuture<Boolean> isCompacted(MirrorPartition partition, int epoch, long endOffset) {
+        return local.describe(partition.bridgeId()).thenCompose(log -> {
+            long from = log.epochs().stream()
+                    .filter(entry -> entry.epoch() > epoch)
+                    .mapToLong(Response.EpochEntry::startOffset)
+                    .findFirst()
+                    .orElse(endOffset);
+            return comparison(partition).thenCompose(logs -> logs.isCompacted(log.logStartOffset(), from, endOffset));
         });
     }
 

@@ -26,6 +26,11 @@ final class BeginRules {
         if (outcome instanceof CopyEvent.TailChecked tail && state.stage() == Stage.TAIL) {
             return tailChecked(state, tail);
         }
+        if (outcome instanceof CopyEvent.TailCompacted tail && state.stage() == Stage.TAIL) {
+            // The source would report a divergence for a fetch with an epoch that it does not list.
+            LogEnd log = state.log();
+            return mirror(head, new LogEnd(log.token(), log.start(), log.end(), log.highWatermark(), tail.epoch()));
+        }
         if (outcome instanceof CopyEvent.OffsetsListed offsets && state.stage() == Stage.OFFSETS) {
             return offsetsListed(state, offsets, random);
         }

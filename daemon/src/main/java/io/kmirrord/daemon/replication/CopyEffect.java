@@ -15,7 +15,8 @@ public sealed interface CopyEffect {
 
     /**
      * Asks the source for the end of an epoch. If that reaches the local log end, compares the last batch too: a source that was
-     * restored, or a recreated topic without an id, can have other records in the same epoch. Outcome: TailChecked, SourceFailed.
+     * restored, or a recreated topic without an id, can have other records in the same epoch. Outcome: TailChecked,
+     * TailCompacted, SourceFailed.
      */
     record CheckTail(long attempt, int sourceLeaderEpoch, int epoch, long logEnd) implements CopyEffect {}
 

@@ -49,6 +49,9 @@ public sealed interface CopyEvent {
         }
     }
 
+    /** The logs agree, but the source has compacted away all local leader epochs above this one. */
+    record TailCompacted(long attempt, int epoch) implements Outcome {}
+
     /** The source's log start and its high watermark. */
     record OffsetsListed(long attempt, long earliest, long latest) implements Outcome {}
 

@@ -41,7 +41,16 @@ final class CopyRules {
             return goOn(head, progress.startingAt(allowed.offset()), List.of());
         }
         if (outcome instanceof CopyEvent.Diverged diverged) {
-            return BeginRules.diverged(recovery, head, progress.log(), diverged.epoch(), diverged.endOffset());
+            // A move between log directories rebuilds the source's epochs without an election; the next attempt
+            // compares batches.
+            return diverged.endOffset() >= progress.log().end() && recovery.retriesDoubt(head)
+                    ? recovery.doubt(
+                            head,
+                            FailureCode.SOURCE_DIVERGED,
+                            "the source does not list leader epoch "
+                                    + progress.log().lastEpoch(),
+                            random)
+                    : BeginRules.diverged(recovery, head, progress.log(), diverged.epoch(), diverged.endOffset());
         }
         if (outcome instanceof CopyEvent.TombstonesMissed missed) {
             String what = "the source deleted records from offset " + missed.offset() + " before they were replicated";

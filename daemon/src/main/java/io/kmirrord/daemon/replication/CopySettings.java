@@ -34,6 +34,7 @@ public record CopySettings(
         BridgeClient bridge,
         WireClient source,
         Function<CopyRunner.Target, CompletableFuture<LastBatch>> tails,
+        CompactedEpochs compactedEpochs,
         Limits limits,
         FetchOptions fetchOptions,
         int partitionMaxBytes,
@@ -46,4 +47,10 @@ public record CopySettings(
         LimitedTopics limited,
         Executor checks,
         RandomGenerator random,
-        CopyMeter meter) {}
+        CopyMeter meter) {
+    /** Examines leader epochs that the source does not list (hazards.md#compacted-epoch). Thread-safe; does not block. */
+    public interface CompactedEpochs {
+        /** Returns whether compaction explains that the source lacks the local epochs above {@code epoch}, up to {@code endOffset}. */
+        CompletableFuture<Boolean> above(CopyRunner.Target target, int epoch, long endOffset);
+    }
+}

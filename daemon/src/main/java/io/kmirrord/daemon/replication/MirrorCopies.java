@@ -12,6 +12,7 @@ import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.protocol.WireException;
+import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
@@ -289,22 +290,14 @@ public final class MirrorCopies implements AutoCloseable {
     }
 
     private void compareTail(CopyRunner runner, CopyEffect.CheckTail check, CopyEvent event, Consumer<CopyEvent> sink) {
-        if (!(event instanceof CopyEvent.TailChecked checked)
-                || checked.epoch() != check.epoch()
-                || checked.endOffset() < check.logEnd()) {
+        if (!(event instanceof CopyEvent.TailChecked checked) || checked.endOffset() < check.logEnd()) {
             sink.accept(event);
             return;
         }
         long attempt = checked.attempt();
-        CompletableFuture<?> unused = settings.tails().apply(runner.target()).whenComplete((last, problem) -> {
-            if (last != null) {
-                queue.post(() -> {
-                    if (runner.attempt() == attempt) {
-                        runner.last(last.ours());
-                    }
-                });
-                sink.accept(new CopyEvent.TailChecked(
-                        attempt, checked.epoch(), checked.endOffset(), last.tail(), last.commonEnd()));
+        CompletableFuture<?> unused = compared(runner, check, checked).whenComplete((outcome, problem) -> {
+            if (outcome != null) {
+                sink.accept(outcome);
             } else {
                 String why = problem == null ? "no response" : Problems.text(problem);
                 Errors error = problem != null && Problems.unwrap(problem) instanceof WireException wire
@@ -312,6 +305,35 @@ public final class MirrorCopies implements AutoCloseable {
                         : Errors.NONE;
                 sink.accept(new CopyEvent.SourceFailed(attempt, error, "last batch: " + why));
             }
+        });
+    }
+
+    private CompletableFuture<CopyEvent> compared(
+            CopyRunner runner, CopyEffect.CheckTail check, CopyEvent.TailChecked checked) {
+        long attempt = checked.attempt();
+        if (checked.epoch() == check.epoch()) {
+            return lastBatch(runner, attempt)
+                    .thenApply(last -> new CopyEvent.TailChecked(
+                            attempt, checked.epoch(), checked.endOffset(), last.tail(), last.commonEnd()));
+        }
+        return settings.compactedEpochs()
+                .above(runner.target(), checked.epoch(), checked.endOffset())
+                .thenCompose(compacted -> compacted
+                        ? lastBatch(runner, attempt)
+                                .<CopyEvent>thenApply(last -> last.tail() == Tail.DIFFERENT
+                                        ? checked
+                                        : new CopyEvent.TailCompacted(attempt, checked.epoch()))
+                        : CompletableFuture.<CopyEvent>completedFuture(checked));
+    }
+
+    private CompletableFuture<LastBatch> lastBatch(CopyRunner runner, long attempt) {
+        return settings.tails().apply(runner.target()).thenApply(last -> {
+            queue.post(() -> {
+                if (runner.attempt() == attempt) {
+                    runner.last(last.ours());
+                }
+            });
+            return last;
         });
     }
 

@@ -63,15 +63,19 @@ final class LogComparisonTest {
     }
 
     private LastBatch compare(List<BatchHeader> local, List<BatchHeader> source) {
-        return new LogComparison(
-                        offset -> completedFuture(first(local, localStart, offset)),
-                        offset -> {
-                            fetches++;
-                            return completedFuture(first(source, sourceStart, offset));
-                        },
-                        () -> completedFuture(sourceStart))
+        return logs(local, source)
                 .between(0, local.get(local.size() - 1).nextOffset())
                 .join();
+    }
+
+    private LogComparison logs(List<BatchHeader> local, List<BatchHeader> source) {
+        return new LogComparison(
+                offset -> completedFuture(first(local, localStart, offset)),
+                offset -> {
+                    fetches++;
+                    return completedFuture(first(source, sourceStart, offset));
+                },
+                () -> completedFuture(sourceStart));
     }
 
     private void require(List<BatchHeader> local, List<BatchHeader> source, Tail tail, long commonEnd) {
@@ -178,5 +182,30 @@ final class LogComparisonTest {
         require(batches(0, 200, 10, OLD), source, Tail.DIFFERENT, 100);
         localStart = 200;
         require(batches(0, 200, 10, OLD), source, Tail.ABSENT, -1);
+    }
+
+    /** The source lacks the local epoch of offsets 100 to 199, and its next epoch starts at 250. */
+    private boolean isCompacted(List<BatchHeader> below) {
+        return logs(batches(0, 200, 10, OLD), join(below, batches(250, 300, 10, NEW)))
+                .isCompacted(0, 100, 250)
+                .join();
+    }
+
+    @Test
+    void aMissingEpochCountsAsCompactedOnlyAboveAnEqualBatch() {
+        assertThat(isCompacted(batches(0, 100, 10, OLD))).isTrue();
+        assertThat(isCompacted(batches(0, 10, 10, OLD))).isTrue();
+        assertThat(isCompacted(join(batches(0, 90, 10, OLD), batches(90, 100, 10, NEW))))
+                .as("restored")
+                .isFalse();
+        assertThat(isCompacted(List.of())).as("nothing to compare").isFalse();
+    }
+
+    @Test
+    void anOlderEpochThatContinuesOnTheSourceIsNoCompaction() {
+        assertThat(isCompacted(join(batches(0, 100, 10, OLD), batches(150, 160, 10, NEW))))
+                .isFalse();
+        assertThat(isCompacted(join(batches(0, 100, 10, OLD), batches(210, 220, 10, NEW))))
+                .isFalse();
     }
 }

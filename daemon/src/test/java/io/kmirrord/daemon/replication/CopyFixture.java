@@ -70,6 +70,7 @@ abstract class CopyFixture {
                     bridge,
                     source,
                     target -> tail,
+                    (target, epoch, end) -> CompletableFuture.completedFuture(false),
                     new Limits(2, 1 << 20, new Backoff(Duration.ofMillis(10), Duration.ofMillis(50)), 3, 1 << 20),
                     new FetchOptions(500, 1, 1 << 20),
                     300,

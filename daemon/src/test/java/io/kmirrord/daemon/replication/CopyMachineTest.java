@@ -463,4 +463,14 @@ final class CopyMachineTest {
         anchorEndsAt(2, 200);
         assertThat(effects).containsExactly(new CopyEffect.Fetch(attempt(), SOURCE, 200, -1));
     }
+
+    @Test
+    void anEpochThatDisappearsDuringReplicationIsComparedAndReplacedByTheListedOne() {
+        mirroring();
+        play(new CopyEvent.Diverged(attempt(), 3, 150));
+        play(new CopyEvent.TimerFired(attempt()));
+        begun(0, 100, 100, 4);
+        play(new CopyEvent.TailCompacted(attempt(), 3));
+        assertThat(effects).containsExactly(new CopyEffect.Fetch(attempt(), SOURCE, 100, 3));
+    }
 }
