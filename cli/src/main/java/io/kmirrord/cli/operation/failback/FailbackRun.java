@@ -62,7 +62,7 @@ public record FailbackRun(
             awaitConsumers(cluster, returned, plan);
         }
         return reversal.start(
-                plan.direction().started(),
+                plan.direction(),
                 plan.divergence().written(),
                 confirmConsumers,
                 report -> plan.review(report)

@@ -2,7 +2,10 @@
 package io.kmirrord.cli.operation.failback;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.failback.Direction;
 import io.kmirrord.cli.failback.ReverseMirror;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Invocation;
@@ -18,12 +21,14 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.FailedCheckReport;
 import io.kmirrord.cli.report.Report;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Creates and starts the reverse mirror of a failback or switchover. For one thread; blocks.
@@ -58,25 +63,20 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
     /**
      * Starts the topics, and returns the result.
      *
-     * @param standing goals of the topics that an earlier run started
      * @param confirmedLoss the daemons count again before they fence, and truncate no more records than this
      */
     public ChangeReport start(
-            List<Goal> standing, long confirmedLoss, boolean confirmConsumers, UnaryOperator<ChangeReport> review) {
+            Direction direction, long confirmedLoss, boolean confirmConsumers, UnaryOperator<ChangeReport> review) {
         reverse.create().ifPresent(create -> {
             Stamp stamp = call.stamp();
             new Change(call, change, "create", create.mirror(), stamp)
                     .settle(cluster, view -> create.decide(view, stamp));
             call.note(name + " " + call.mirror() + ": created mirror " + create.mirror());
         });
-        Change carried = new Change(call, change, name, reverse.name(), call.stamp(), review);
         if (reverse.includes().isEmpty()) {
-            Plan started = new Plan(List.of(), List.of(), standing, List.of());
-            return change.waits()
-                    ? carried.await(cluster, started, carried.waiter(cluster), Map.of(), List.of())
-                    : carried.acknowledged(cluster, started, Map.of());
+            return await(direction.started(), review);
         }
-        StartRun run = new StartRun(carried, cluster);
+        StartRun run = new StartRun(new Change(call, change, name, reverse.name(), call.stamp(), review), cluster);
         StartRequestPlan start = new StartRequestPlan(
                 reverse.name(),
                 reverse.includes(),
@@ -88,6 +88,33 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
                 run.expiresMs(),
                 false,
                 confirmConsumers);
-        return run.start(start, standing, reverse.restore());
+        try {
+            return run.start(start, direction.started(), reverse.restore());
+        } catch (CliException e) {
+            // The request of a run that timed out stays pending, and the coordinator serves it first.
+            List<Goal> goals = e.error() == CliError.REFUSED_BY_DAEMON ? mirroring(direction.topics()) : List.of();
+            if (goals.isEmpty() || goals.size() < direction.topics().size()) {
+                throw e;
+            }
+            run.restore(reverse.restore());
+            return await(
+                    Stream.concat(direction.started().stream(), goals.stream()).toList(), review);
+        }
+    }
+
+    private List<Goal> mirroring(List<String> topics) {
+        return cluster.readToEnd(view -> topics.stream()
+                .flatMap(topic -> view.desiredTopic(reverse.name(), topic).stream())
+                .filter(desired -> desired.state() == Desired.MIRRORING)
+                .map(desired -> Goal.standing(desired.topic(), desired.generation(), desired.state()))
+                .toList());
+    }
+
+    private ChangeReport await(List<Goal> goals, UnaryOperator<ChangeReport> review) {
+        Change carried = new Change(call, change, name, reverse.name(), call.stamp(), review);
+        Plan started = new Plan(List.of(), List.of(), goals, List.of());
+        return change.waits()
+                ? carried.await(cluster, started, carried.waiter(cluster), Map.of(), List.of())
+                : carried.acknowledged(cluster, started, Map.of());
     }
 }

@@ -422,7 +422,7 @@ public final class SwitchoverRun {
                 .withFindings(findings);
         return incomplete(() -> pair.peer()
                 .change(source -> new Reversal(call, VERB, change, source, reverse)
-                        .start(planned.direction().started(), 0, false, review)));
+                        .start(planned.direction(), 0, false, review)));
     }
 
     /** Runs a step after the commit. The hints of other commands, such as --confirm-loss, do not apply to its failures. */
