@@ -127,6 +127,7 @@ final class Window {
         limits.keySet()
                 .forEach(partition -> Optional.ofNullable(kept.get(partition.topic()))
                         .ifPresent(span -> raisedMs.merge(partition.topic(), span.atMs(), Math::max)));
+        raisedMs.keySet().retainAll(scope.topics().keySet());
         endsBefore = survey.ends();
         return new Moved(
                 holding.isEmpty() ? Optional.empty() : warning(fullness, free),

@@ -49,6 +49,7 @@ public final class CleanerLimits {
      * @return the topics that have one
      */
     Set<String> place(Scope scope) {
+        placed.keySet().retainAll(scope.topics().keySet());
         Set<String> replicated = scope.states().keySet().stream()
                 .filter(scope::isAligned)
                 .map(TopicPartition::topic)
