@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.OrderAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,6 +60,13 @@ public record SourceCheckRequest(Invocation call, Duration timeout) {
             }
         }
         CheckReport report = new CheckReport(plan.mirror(), rows);
+        String order = details.get(OrderAdvice.DETAIL);
+        // The advice assumes an existing mirror and all its topics, which a check for a reversal need not have.
+        if (order != null
+                && destination.read(view -> view.mirror(plan.mirror()).isPresent()
+                        && CheckPlan.of(view, plan.mirror()).equals(plan))) {
+            call.note("warning: " + order);
+        }
         if (start && report.isOk()) {
             requireStart(report, details);
         }

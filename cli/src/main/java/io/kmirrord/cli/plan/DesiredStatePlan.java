@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -98,6 +99,10 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
         }
         if (!abandoned.isEmpty()) {
             notes.add("warning: " + ConsistentPlan.abandons(abandoned));
+        }
+        boolean lossless = verb == DesiredStateVerb.PROMOTE || verb == DesiredStateVerb.SWITCHOVER;
+        if (verb.stops() && !lossless && !writes.isEmpty()) {
+            OrderAdvice.of(view, mirror).flatMap(OrderAdvice::ignored).ifPresent(text -> notes.add("warning: " + text));
         }
         Plan plan = new Plan(steps, writes, goals, notes);
         Plan marked = verb.stops() ? DrillMarks.addTo(plan, view, verb, facts, stamp) : plan;

@@ -3,6 +3,7 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +72,15 @@ public final class PrefixedPatterns {
      */
     public static Optional<String> toLocal(TopicNames names, String text) {
         return remove(names.sourcePrefix(), text).flatMap(rest -> add(names.localPrefix(), rest));
+    }
+
+    /**
+     * Converts the value of {@link OrderSetting#KEY}. An entry without a known equivalent stays as it is, and {@code check} reports it if
+     * it then matches nothing.
+     */
+    public static String orderToLocal(TopicNames names, OrderSetting order) {
+        return order.text(entry ->
+                entry.equals(OrderSetting.REST) ? entry : toLocal(names, entry).orElse(entry));
     }
 
     private static Optional<String> add(String prefix, String text) {

@@ -79,7 +79,8 @@ public record PlanReport(
             List<MoveFinding> findings,
             String destinationClusterId,
             Map<TopicPartition, Long> open,
-            Heartbeats heartbeats) {
+            Heartbeats heartbeats,
+            List<String> furtherNotes) {
         var live = mirror.topics().stream()
                 .filter(topic -> !topic.desired().equals("STOPPED"))
                 .toList();
@@ -109,7 +110,8 @@ public record PlanReport(
         transactions.values().removeIf(offset -> offset < 0);
         var partitions =
                 live.stream().flatMap(topic -> topic.partitions().stream()).toList();
-        List<String> notes = notes(verb, mirror);
+        List<String> notes = Stream.concat(notes(verb, mirror).stream(), furtherNotes.stream())
+                .toList();
         return new PlanReport(
                 verb,
                 mirror.mirror(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -93,5 +94,15 @@ final class PrefixedPatternsTest {
         }
         assertThat(cluster.run("config", "west", "--set", "on.gap=fail").exitCode())
                 .isZero();
+    }
+
+    @Test
+    void anOrderKeepsItsStagesAndItsRest() {
+        TopicNames names = new TopicNames("", "w-");
+
+        assertThat(PrefixedPatterns.orderToLocal(names, OrderSetting.parse("a,b>.*>c;d>e")))
+                .isEqualTo("w-a,w-b>.*>w-c;w-d>w-e");
+        assertThat(PrefixedPatterns.orderToLocal(names.reversed(), OrderSetting.parse("w-a>w-db.*")))
+                .isEqualTo("a>db.*");
     }
 }

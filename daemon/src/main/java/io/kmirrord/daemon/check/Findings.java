@@ -18,11 +18,21 @@ final class Findings {
     /** Topics by right, problem and remedy. */
     private final Map<List<String>, Set<String>> topics = new LinkedHashMap<>();
 
+    private final Map<String, String> advice = new TreeMap<>();
     private String summary = "";
 
     /** Says what there is, where nothing is wrong. */
     void summary(String text) {
         summary = text;
+    }
+
+    /** Adds a detail for an outcome without problems. */
+    void advise(String key, String text) {
+        advice.put(key, text);
+    }
+
+    Map<String, String> advice() {
+        return Map.copyOf(advice);
     }
 
     void add(String what, String problem, String remedy) {

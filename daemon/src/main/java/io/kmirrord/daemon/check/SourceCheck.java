@@ -23,6 +23,7 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ final class SourceCheck {
     Findings run(String mirror, @Nullable String clusterId, BiConsumer<SourceListing, SourceAdmin> passed) {
         try (SourceConnection connection = sources.open(mirror, settings.source(), clusterId)) {
             ClusterMetadata answer = await(connection.client().metadata(TopicSelection.all()));
-            List<ClusterMetadata.Topic> topics = topics(connection, answer);
+            List<ClusterMetadata.Topic> topics = topics(mirror, connection, answer);
             Set<String> names = new TreeSet<>();
             topics.forEach(topic -> names.add(String.valueOf(topic.name())));
             new BrokerCheck(connection.client(), findings).run(topics);
@@ -125,7 +126,7 @@ final class SourceCheck {
     }
 
     /** Those that are tried: of the mirror, and the source's state topic. */
-    private List<ClusterMetadata.Topic> topics(SourceConnection connection, ClusterMetadata answer) {
+    private List<ClusterMetadata.Topic> topics(String mirror, SourceConnection connection, ClusterMetadata answer) {
         List<ClusterMetadata.Topic> tried = new ArrayList<>();
         Map<String, String> refused = new TreeMap<>();
         Set<String> seen = new HashSet<>();
@@ -152,6 +153,7 @@ final class SourceCheck {
                 findings.add("topic " + literal, refused.get(literal), FailureCode.SOURCE_TOPIC_NOT_ALLOWED.remedy());
             }
         }
+        new OrderAdvice(mirror, settings, seen).setting().ifPresent(text -> findings.advise(OrderAdvice.DETAIL, text));
         List<String> missing = includes.unmatchedBy(seen);
         if (!missing.isEmpty()) {
             findings.add(
@@ -210,8 +212,8 @@ final class SourceCheck {
                     findings.add(
                             "topic " + name,
                             "the source has no such topic, which a consistent failover needs: no transactional producer has ever run, or the source is not Apache Kafka",
-                            "start a transactional producer on the source, or set " + MirrorSettings.CONSISTENT
-                                    + "=false");
+                            "run `kafka-transactions.sh describe --transactional-id any` on the source, which creates it, or set "
+                                    + MirrorSettings.CONSISTENT + "=false");
                 }
             } else if (topic.error() == Errors.TOPIC_AUTHORIZATION_FAILED) {
                 findings.topic(name, "READ", "the source returned " + topic.error(), BrokerCheck.READ);

@@ -57,6 +57,7 @@ public record SourceChecks(SourceClients sources, Starts starts, String stateTop
                 start.putAll(starts.check(key, request, listing, admin));
             }
         });
+        start.putAll(findings.advice());
         boolean usable = findings.details().isEmpty();
         LOG.info("mirror {}: its source was checked: {}", key.mirror(), findings.text());
         return new RecordValue.Outcome(

@@ -39,6 +39,7 @@ import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.OrderAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,6 +129,10 @@ public record ConsistentRun(
                             + MirrorSettings.CONSISTENT + "=true`. " + plain());
         }
         requireSupport();
+        destination
+                .read(view -> OrderAdvice.of(view, mirror()))
+                .flatMap(OrderAdvice::setting)
+                .ifPresent(text -> call.note("warning: " + text));
         return selection;
     }
 

@@ -26,6 +26,7 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Set;
@@ -82,6 +83,11 @@ public record DesiredStateRun(
                 effect(names, loss(call, destination, Set.copyOf(names)))
                         + destination
                                 .read(view -> RpoEffects.closing(view, call.mirror(), names))
+                                .map(text -> System.lineSeparator() + "Warning: " + text)
+                                .orElse("")
+                        + destination
+                                .read(view -> OrderAdvice.of(view, call.mirror()))
+                                .flatMap(OrderAdvice::ignored)
                                 .map(text -> System.lineSeparator() + "Warning: " + text)
                                 .orElse("")
                         + (drilled.isEmpty() ? "" : System.lineSeparator() + "Warning: " + DrillMarks.converts(drilled))

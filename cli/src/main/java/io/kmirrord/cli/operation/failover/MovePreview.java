@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** Previews a failover or promotion. For one thread; blocks. */
@@ -42,7 +44,14 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
                 MoveFinding.of(verb == DesiredStateVerb.PROMOTE ? Move.PROMOTE : Move.FAILOVER, seen, accepted),
                 destination.clusterId(),
                 destination.openTransactions(seen.led()),
-                heartbeats);
+                heartbeats,
+                verb == DesiredStateVerb.PROMOTE ? List.of() : orderWarnings(destination));
+    }
+
+    private List<String> orderWarnings(Destination destination) {
+        return destination.read(view -> OrderAdvice.of(view, call.mirror())).stream()
+                .flatMap(advice -> Stream.concat(advice.ignored().stream(), advice.setting().stream()))
+                .toList();
     }
 
     private MirrorReport assess(Destination destination, TopicPatterns patterns) {

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statetopic;
+
+import com.google.re2j.Pattern;
+import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.OrderSetting;
+import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells the operator when a mirror lacks a {@link TopicOrder}, or when its order has no effect. Pure.
+ *
+ * @param topics all of the mirror, by their names on the destination
+ */
+public record OrderAdvice(String mirror, MirrorSettings settings, Collection<String> topics) {
+    /** The key of {@link #setting} in the details of a source check that has passed. */
+    public static final String DETAIL = "order";
+
+    /** Schema Registry and Karapace, Apicurio, and the names that Debezium's guides give the schema history. */
+    private static final Pattern SCHEMAS =
+            Pattern.compile("(?i)_schemas.*|kafkasql-journal|.*(schema[-_.]?(history|changes)|dbhistory).*");
+
+    private static final Pattern OFFSETS = Pattern.compile("(?i).*(connect|debezium).*[-_.]offsets?([-_.].*)?");
+
+    /** Reads a view, on its thread; empty if the mirror does not exist or its settings are invalid. */
+    public static Optional<OrderAdvice> of(StateView view, String mirror) {
+        return view.mirror(mirror)
+                .flatMap(definition -> MirrorSettings.usable(definition.config()))
+                .map(settings -> new OrderAdvice(
+                        mirror, settings, List.copyOf(view.topics(mirror).keySet())));
+    }
+
+    /** Returns what to set or correct, on one line; empty if nothing is known to be missing. */
+    public Optional<String> setting() {
+        if (settings.order().equals(OrderSetting.NONE)) {
+            return suggestion();
+        }
+        if (!isRecorded()) {
+            return Optional.of(OrderSetting.KEY + " has no effect; run `" + config() + "`");
+        }
+        String remedy = "; correct it with `mirrorctl config " + mirror + "`";
+        try {
+            List<String> unmatched = new TopicOrder(settings.order()).unmatchedBy(topics);
+            return unmatched.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("no topic of the mirror matches " + String.join(", ", unmatched) + " in "
+                            + OrderSetting.KEY + ", which takes the destination's names" + remedy);
+        } catch (BadPatternException e) {
+            return Optional.of(OrderSetting.KEY + " has the invalid pattern '" + e.pattern() + "'" + remedy);
+        }
+    }
+
+    /** Returns the warning of a plain failover; empty if the mirror declares no order. */
+    public Optional<String> ignored() {
+        return settings.order().equals(OrderSetting.NONE)
+                ? Optional.empty()
+                : Optional.of("a plain failover does not apply " + OrderSetting.KEY
+                        + ", so offsets can be ahead of their data, and data ahead of its schema; only"
+                        + " failover --consistent applies it");
+    }
+
+    private Optional<String> suggestion() {
+        List<String> schemas = named(SCHEMAS).toList();
+        List<String> offsets =
+                named(OFFSETS).filter(topic -> !schemas.contains(topic)).toList();
+        if ((schemas.isEmpty() && offsets.isEmpty()) || schemas.size() + offsets.size() == topics.size()) {
+            return Optional.empty();
+        }
+        String order = Stream.of(schemas, List.of(OrderSetting.REST), offsets)
+                .filter(stage -> !stage.isEmpty())
+                .map(stage -> String.join(",", stage))
+                .collect(Collectors.joining(">"));
+        return Optional.of("the mirror appears to have schema or Connect offset topics, which a failover can leave"
+                + " inconsistent with their data; to let failover --consistent prevent that, run `" + config()
+                + " --set '" + OrderSetting.KEY + "=" + order + "'` once all daemons run release 0.4.0 or later"
+                + (isRecorded() ? "" : ", and while the source is available"));
+    }
+
+    private Stream<String> named(Pattern usual) {
+        TopicNames withoutPrefix = new TopicNames("", settings.topicNames().localPrefix());
+        return topics.stream()
+                .filter(topic -> usual.matches(withoutPrefix.source(topic).orElse(topic)))
+                .sorted();
+    }
+
+    private boolean isRecorded() {
+        return settings.consistentWindowMs() > 0;
+    }
+
+    private String config() {
+        return "mirrorctl config " + mirror + (isRecorded() ? "" : " --set " + MirrorSettings.CONSISTENT + "=true");
+    }
+}
