@@ -11,13 +11,15 @@ import java.util.OptionalLong;
  * @param verdicts of both applications; empty after a refusal
  * @param daemonKilled whether a daemon was killed before the failover command returned
  */
-record Outcome(Scenario scenario, Mode.Response failover, boolean daemonKilled, List<Verdict> verdicts) {
+record Outcome(Scenario scenario, Mode.Response failover, boolean daemonKilled, List<Verdict> verdicts, Loss loss) {
     /** The classification of a round. */
     enum Result {
         CORRECT,
         WRONG,
         /** Consistent only because the failover discarded all output of an application. */
         EMPTY,
+        /** Consistent, but beyond {@link Loss#boundMs}. */
+        LOST_TOO_MUCH,
         REFUSED
     }
 
@@ -28,24 +30,33 @@ record Outcome(Scenario scenario, Mode.Response failover, boolean daemonKilled, 
         if (!verdicts.stream().allMatch(Verdict::isCorrect)) {
             return Result.WRONG;
         }
+        if (loss.measuredMs() > boundMs()) {
+            return Result.LOST_TOO_MUCH;
+        }
         return verdicts.stream().allMatch(verdict -> verdict.survivors() > 0) ? Result.CORRECT : Result.EMPTY;
     }
 
+    private long boundMs() {
+        return loss.boundMs(scenario, failover.confirmed());
+    }
+
     boolean isAcceptable() {
-        return result() == Result.CORRECT || result() == Result.REFUSED;
+        return result() == Result.CORRECT;
     }
 
     @Override
     public String toString() {
-        OptionalLong loss = failover.extraLossMs();
+        OptionalLong reported = failover.extraLossMs();
         return String.format(
                 Locale.ROOT,
-                "%s%s %s%s extraLossMs=%s command=%.1fs %s",
+                "%s%s %s%s extraLossMs=%s %s boundMs=%d command=%.1fs %s",
                 scenario,
                 scenario.daemonKill() && !daemonKilled ? "(missed)" : "",
                 result(),
                 failover.confirmed() ? "(confirmed)" : "",
-                loss.isPresent() ? Long.toString(loss.getAsLong()) : "-",
+                reported.isPresent() ? Long.toString(reported.getAsLong()) : "-",
+                loss,
+                boundMs(),
                 failover.elapsed().toMillis() / 1000.0,
                 failover.refused() ? failover.message() : verdicts);
     }

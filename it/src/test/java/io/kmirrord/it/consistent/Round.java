@@ -8,6 +8,7 @@ import io.kmirrord.it.consistent.Scenario.Event;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
+import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
@@ -27,7 +28,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -62,6 +65,7 @@ final class Round {
     private final List<String> addedTopics = new ArrayList<>();
     private Optional<TopicPartition> expiring = Optional.empty();
     private boolean daemonKilled;
+    private OptionalLong disturbedNanos = OptionalLong.empty();
 
     private Round(Testbed testbed, Scenario scenario, Mode mode) {
         this.testbed = testbed;
@@ -92,13 +96,14 @@ final class Round {
     private Outcome play(Optional<Scenario> next) {
         note("mirror " + names.mirror() + " of " + fixture.source().dir() + " in "
                 + fixture.destination().dir());
-        runUntilDisaster();
+        long disturbedMs = runUntilDisaster();
         expiring.ifPresent(partition -> Preludes.expire(fixture, partition));
         if (scenario.has(Event.LATE_OPERATOR)) {
             Await.until("the operator comes", after(Testbed.SHORT_WINDOW.multipliedBy(3)));
         }
         Map<TopicPartition, Offsets> before = destinationOffsets();
         note("source killed; destination: " + before);
+        LogTimes times = LogTimes.read(fixture, before.keySet());
         Mode.Response failover = scenario.daemonKill() ? failoverWithDaemonKill() : mode.failover(fixture);
         note("failover: " + failover.message());
         Map<TopicPartition, Offsets> after = destinationOffsets();
@@ -114,8 +119,9 @@ final class Round {
         names.topics()
                 .forEach(topic -> fixture.mirrors()
                         .awaitState(names.mirror(), topic, Names.PARTITIONS, StateName.STOPPED, Await.TIMEOUT));
-        Outcome outcome = next.map(one -> testbed.whileNextSourceStarts(one, () -> check(failover)))
-                .orElseGet(() -> check(failover));
+        Loss loss = new Loss(times.extraLossMs(this::lmo), disturbedMs);
+        Outcome outcome = next.map(one -> testbed.whileNextSourceStarts(one, () -> check(failover, loss)))
+                .orElseGet(() -> check(failover, loss));
         System.out.println("ROUND " + outcome + " round="
                 + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds() + "s");
         if (!outcome.isAcceptable() || Boolean.getBoolean("consistent.verbose")) {
@@ -125,7 +131,18 @@ final class Round {
         return outcome;
     }
 
-    private void runUntilDisaster() {
+    private long lmo(TopicPartition partition) {
+        Recorded state =
+                fixture.mirrors().states(names.mirror(), partition.topic()).get(partition.partition());
+        return Objects.requireNonNull(Objects.requireNonNull(state).position()).lmo();
+    }
+
+    private void disturb() {
+        disturbedNanos = OptionalLong.of(disturbedNanos.orElseGet(System::nanoTime));
+    }
+
+    /** Returns {@link Loss#disturbedMs}. */
+    private long runUntilDisaster() {
         try (Applications applications =
                         Applications.start(fixture.source(), names, testbed.dir(), scenario.cleaner());
                 Preludes preludes = new Preludes(fixture)) {
@@ -145,6 +162,10 @@ final class Round {
             note("plan failover succeeds");
             playEvents(preludes, applications);
             if (scenario.lag() != Scenario.Lag.NONE) {
+                if (scenario.cleaner()) {
+                    // The source now compacts records before they are replicated.
+                    disturb();
+                }
                 restrictMirror();
                 awaitLag(applications, Duration.ofMillis(random.nextLong(1_000, 2_500)));
                 note("mirror lags");
@@ -152,6 +173,8 @@ final class Round {
             damageLinks(applications);
             applications.awaitProgress(1 + random.nextInt(MAX_TRANSFERS_BEFORE_KILL));
             fixture.source().nodes().forEach(KafkaNode::kill);
+            long nowNanos = System.nanoTime();
+            return Duration.ofNanos(nowNanos - disturbedNanos.orElse(nowNanos)).toMillis();
         }
     }
 
@@ -171,7 +194,9 @@ final class Round {
                 case EXPIRED_TOPIC -> expiring = Optional.of(preludes.startShortLived());
                 case MANY_GROUPS -> preludes.commitUnrelatedGroups();
                 case ROLLING_RESTARTS -> {
+                    disturb();
                     preludes.restartBothClusters();
+                    note("both clusters have restarted");
                     applications.awaitProgress(1);
                 }
                 case SLOW_LINK, CUT_LINK, LATE_OPERATOR -> note("follows the lag");
@@ -188,6 +213,7 @@ final class Round {
             testbed.links().cutLast();
         }
         if (scenario.has(Event.SLOW_LINK) || scenario.has(Event.CUT_LINK)) {
+            disturb();
             note("links damaged");
             applications.await("two windows have passed", after(Testbed.SHORT_WINDOW.multipliedBy(2)));
         }
@@ -312,7 +338,7 @@ final class Round {
                 .orElseThrow(() -> new AssertionError("A destination partition reports no offsets"));
     }
 
-    private Outcome check(Mode.Response failover) {
+    private Outcome check(Mode.Response failover, Loss loss) {
         List<Verdict> verdicts = List.of();
         Admin admin = fixture.destinationOffsets().admin();
         if (!failover.refused()) {
@@ -324,7 +350,7 @@ final class Round {
                     fixture.destination(), fixture.destinationOffsets(), names, testbed.dir(), random.nextLong());
             note("checked");
         }
-        Outcome outcome = new Outcome(scenario, failover, daemonKilled, verdicts);
+        Outcome outcome = new Outcome(scenario, failover, daemonKilled, verdicts, loss);
         if (outcome.isAcceptable() || mode == Mode.PLAIN) {
             mirrorctl("delete", names.mirror(), "--yes");
             answer(admin.deleteTopics(Stream.concat(names.topics().stream(), addedTopics.stream())
