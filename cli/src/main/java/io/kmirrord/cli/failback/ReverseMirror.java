@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -119,6 +120,11 @@ public record ReverseMirror(
         replicas(direction).ifPresent(factor -> config.replace(REPLICATION_FACTOR, Integer.toString(factor)));
         config.put(SourceSettings.keyOf(source), source);
         config.putAll(names.settings());
+        if (names.hasPrefix()) {
+            MirrorSettings.usable(config)
+                    .ifPresent(settings ->
+                            config.replace(OrderSetting.KEY, PrefixedPatterns.orderToLocal(names, settings.order())));
+        }
         CreatePlan create = new CreatePlan(name, config, includes, excludes);
         return new ReverseMirror(
                 name, Optional.of(create), includes, excludes, new RestorePlan(name, List.of(), followed), notes);
