@@ -158,6 +158,27 @@ class CrashPointsIT {
     }
 
     @Test
+    void stoppedWithAnOffsetGap() throws Exception {
+        int gap = 1_000_000_000;
+        live(Life.OFFSET_GAP, (name, points) -> {
+            Map<String, String> topics = mirrored(name, points);
+            try (OpenTransaction open = OpenTransaction.in(source, topics.keySet())) {
+                fixture.awaitMirrored(topics.keySet());
+                site.order(topics);
+                fixture.mirrors().stopWithGap(fixture.mirror(), topics.keySet(), gap);
+                site.awaitCrashes(topics, StateName.STOPPED);
+                site.requireStopped(topics.keySet(), COPIED + 1, 1 + gap);
+                open.abort();
+            }
+            assertThat(topics.keySet())
+                    .map(topic -> site.state(topic).memory().offsetGaps().own())
+                    .containsOnly((long) gap);
+            fixture.startTopics(topics.keySet(), false);
+            site.requireMirroring(topics.keySet());
+        });
+    }
+
+    @Test
     void stoppedWithoutTheMark() throws Exception {
         live(Life.UNMARKED, (name, points) -> {
             Map<String, String> topics = stateLogs(name, points);

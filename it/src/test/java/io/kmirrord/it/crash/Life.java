@@ -64,6 +64,11 @@ enum Life {
     STOPPED_AGAIN(
             "the same, written to, and stopped before its next start began",
             List.of(around("STOPPING/FINDING_MARK", "FindMark"))),
+    OFFSET_GAP(
+            "stopped with an offset gap and an open transaction",
+            List.of(
+                    around("STOPPING/MARKING", "PutMark"),
+                    List.of(after("STOPPING/OPENING PersistState"), after("STOPPING/OPENING OpenPartition")))),
     REWOUND(
             "stopped with a rewind that reopens two transactions",
             List.of(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.testkit.simulation;
 
+import io.kmirrord.statemachine.DesiredState;
 import io.kmirrord.statemachine.FenceSeen;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
@@ -145,6 +146,11 @@ final class Invariants {
                         .allMatch(broker -> cluster.logs[broker].batches().stream()
                                 .noneMatch(batch -> batch.offset >= position.lmo() && batch.epoch < fence.stopEpoch()));
         Violation.unless(marked || omitted, "I6", () -> "opened without a mark: " + cluster);
+        long gap = cluster.desired().map(DesiredState::offsetGap).orElse(0L);
+        Violation.unless(
+                gap == 0 || winner.isUnmarked() || log.end() > position.lmo() + gap,
+                "I20",
+                () -> "opened without the offset gap: " + cluster);
         boolean local = log.batches().stream()
                 .allMatch(batch ->
                         (batch.offset < position.lmo()) == (batch.epoch < fence.stopEpoch()) || !position.isKnown());

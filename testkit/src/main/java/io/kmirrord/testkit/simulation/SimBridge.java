@@ -9,6 +9,8 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.Arrays;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The storage bridge of a cluster. An operation returns null when done, else why it was refused; then nothing changed. */
@@ -237,7 +239,7 @@ final class SimBridge {
     }
 
     @Nullable
-    Failure mark(long generation) {
+    Failure mark(long generation, long gap) {
         SimLog log = cluster.leaderLog();
         if (log == null || !fenced(generation)) {
             return notFenced(generation);
@@ -245,9 +247,28 @@ final class SimBridge {
         if (cluster.isr.size() < cluster.minIsr) {
             return failure(FailureCode.NOT_ENOUGH_REPLICAS, "isr " + cluster.isr);
         }
-        append(log, Batch.Kind.MARK, -1);
+        if (gap == 0 || ownGap() < gap) {
+            append(log, Batch.Kind.MARK, -1);
+            if (gap > 0) {
+                long last = Math.max(log.end(), log.end() - 1 - ownGap() + gap);
+                StockLog.append(
+                        log,
+                        new Batch(last, cluster.leaderEpoch, Batch.Kind.MARK, -1, cluster.name),
+                        cluster.leaderEpoch);
+            }
+        }
         cluster.advance();
         return null;
+    }
+
+    /** Returns the distance between the first and the last mark of the present stop. */
+    long ownGap() {
+        int stopEpoch = Objects.requireNonNull(cluster.fence).stopEpoch();
+        LongSummaryStatistics marks = cluster.logs[cluster.leader].batches().stream()
+                .filter(batch -> batch.kind == Batch.Kind.MARK && batch.epoch >= stopEpoch)
+                .mapToLong(batch -> batch.offset)
+                .summaryStatistics();
+        return marks.getCount() == 0 ? 0 : marks.getMax() - marks.getMin();
     }
 
     /** Returns whether enough replicas are in sync, and each has fetched at exactly the log end. */

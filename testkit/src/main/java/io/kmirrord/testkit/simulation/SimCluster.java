@@ -103,11 +103,19 @@ final class SimCluster {
         view.apply(record);
     }
 
-    void desired(DesiredState desired, String operation) {
+    void desired(DesiredState desired, long offsetGap, String operation) {
         write(
                 new RecordKey.MirrorTopic(partition.mirror(), "t", desired.generation(), desired.revision(), operation),
-                new RecordValue.MirrorTopic(TOPIC, desired.state(), desired.overwriteLocal(), desired.confirmCut(), 0)
-                        .withRewind(desired.rewind()));
+                new RecordValue.MirrorTopic(
+                        TOPIC,
+                        desired.state(),
+                        desired.overwriteLocal(),
+                        desired.confirmCut(),
+                        Map.of(),
+                        Map.of(),
+                        0,
+                        desired.rewind(),
+                        offsetGap));
     }
 
     Optional<DesiredState> desired() {

@@ -239,7 +239,14 @@ final class SimEffects {
         } else {
             Position stop = Objects.requireNonNull(recorded.position());
             position = stop.isKnown() && stop.sourceClusterId().equals(cluster.name)
-                    ? new SourcePosition.Known(stop.lme(), stop.lmo(), stop.contactMs())
+                    ? new SourcePosition.Known(
+                            stop.lme(),
+                            stop.lmo(),
+                            stop.contactMs(),
+                            0,
+                            -1,
+                            0,
+                            recorded.memory().offsetGaps().afterStop(stop.lmo(), recorded.mark()))
                     : new SourcePosition.Absent();
         }
         return new Event.PositionRead(id, position, source.name, source.leaderEpoch, log.start(), source.highWatermark);
@@ -309,18 +316,20 @@ final class SimEffects {
         SimCluster cluster = daemon.cluster;
         Effect effect = Objects.requireNonNull(daemon.effects.peek());
         EffectId id = effect.id();
+        long gap = effect instanceof Effect.PutMark put ? put.gap() : 0;
         if (daemon.tries == 0) {
             Invariants.stopAppends(cluster, id.generation());
             Failure refused = effect instanceof Effect.AbortOpen it
                     ? bridge.abortOpen(id.generation(), it.commits())
-                    : bridge.mark(id.generation());
+                    : bridge.mark(id.generation(), gap);
             if (refused != null) {
                 fail(daemon, refused);
                 return;
             }
         }
         SimLog log = cluster.logs[cluster.leader];
-        Event event = abort ? new Event.OpenAborted(id) : new Event.MarkPut(id, log.end() - 1);
+        Event event =
+                abort ? new Event.OpenAborted(id) : new Event.MarkPut(id, log.end() - 1, gap > 0 ? bridge.ownGap() : 0);
         if (bridge.highWatermark() == log.end()) {
             cluster.power.flush(SimPower.Flush.MARKERS);
             done(daemon, event);

@@ -78,7 +78,11 @@ final class SimFetch {
         FollowedStart followed = FollowedStart.recorded(memory.heldSinceMs(), memory.heldStart())
                 .next(
                         new FollowedStart.Logs(
-                                memory.copyStart(log.start()), log.end(), source.start(), from.highWatermark),
+                                memory.copyStart(log.start()),
+                                log.end(),
+                                source.start(),
+                                from.highWatermark,
+                                memory.offsetGaps()::without),
                         0,
                         core.settings().shrinkDelayMs(),
                         simulation.nowMs() + daemon.clockAheadMs);

@@ -108,7 +108,10 @@ final class SimOperator {
     }
 
     private void write(SimCluster cluster, DesiredState desired) {
-        cluster.desired(desired, "op-" + operations++);
+        cluster.desired(
+                desired,
+                desired.state() == Desired.STOPPED ? simulation.options().offsetGap() : 0,
+                "op-" + operations++);
         simulation.desiredStateChanged(cluster);
     }
 }

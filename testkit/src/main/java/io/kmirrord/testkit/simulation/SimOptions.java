@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.Machine;
  * @param passiveBridge the bridge reads the high watermark and never moves it; for mutants alone
  * @param groups the sync of consumer groups, or a mutant of it
  * @param unmarked stops omit the mark where they can
+ * @param offsetGap that every stop requests; 0 for none
  */
 public record SimOptions(
         Stepper stepper,
@@ -19,7 +20,8 @@ public record SimOptions(
         boolean repeatingFetcher,
         boolean passiveBridge,
         GroupRules groups,
-        boolean unmarked) {
+        boolean unmarked,
+        long offsetGap) {
     public static final SimOptions REAL = new SimOptions(Machine::step, false);
 
     /** With stops that always write the mark. */
@@ -29,7 +31,7 @@ public record SimOptions(
             boolean repeatingFetcher,
             boolean passiveBridge,
             GroupRules groups) {
-        this(stepper, trustingBridge, repeatingFetcher, passiveBridge, groups, false);
+        this(stepper, trustingBridge, repeatingFetcher, passiveBridge, groups, false, 0);
     }
 
     /** With the real fetcher and the real sync of groups. */
@@ -44,6 +46,10 @@ public record SimOptions(
 
     /** Returns the same options for a state log. */
     public SimOptions withoutMarks() {
-        return new SimOptions(stepper, trustingBridge, repeatingFetcher, passiveBridge, groups, true);
+        return new SimOptions(stepper, trustingBridge, repeatingFetcher, passiveBridge, groups, true, offsetGap);
+    }
+
+    public SimOptions withOffsetGap(long size) {
+        return new SimOptions(stepper, trustingBridge, repeatingFetcher, passiveBridge, groups, unmarked, size);
     }
 }

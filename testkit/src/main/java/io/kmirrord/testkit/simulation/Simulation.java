@@ -302,4 +302,8 @@ public final class Simulation {
         daemons.forEach(daemon -> text.append('\n').append(daemon));
         return text.toString();
     }
+
+    SimOptions options() {
+        return options;
+    }
 }
