@@ -69,6 +69,10 @@ public enum CliError {
 
     BAD_CLIENTS(1019, "cannot move the clients of %s: %s", "correct --move-listener or --move-principal, then retry"),
     BAD_RPO(1020, "cannot enforce an RPO limit of '%s'; accepted: 0, or whole seconds from 5s to 24h", "correct --max"),
+    BAD_OFFSET_GAP(
+            1030,
+            "invalid %s %s",
+            "pass --offset-gap with more offsets than any partition can lag, such as 1000000000"),
     UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
     MIRROR_EXISTS(
             2002,
@@ -195,6 +199,10 @@ public enum CliError {
             2052,
             "the destination's create-topic policy rejects a topic that kmirrord needs: %s",
             "exempt the topic from the policy, or create it with kafka-topics.sh and the nearest values that the policy accepts, keeping its partition count and cleanup.policy; then retry"),
+    NO_OFFSET_GAP(
+            2060,
+            "cannot fail over mirror '%s' with an offset gap of %s, and nothing was changed: the daemons on these nodes are older than 0.4.0: %s",
+            "upgrade them and their storage bridges, or pass --offset-gap 0 to fail over without a gap"),
     NOT_AUTHORIZED(
             3001,
             "not authorized: %s",

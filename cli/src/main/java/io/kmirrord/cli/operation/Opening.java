@@ -9,6 +9,7 @@ import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.MissingTopics;
+import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.GoalStatus;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -41,7 +43,7 @@ import java.util.stream.Collectors;
  * @param before the mirror before the stop, which ends the failures and reports that the findings come from
  * @param heartbeats of the same time
  */
-public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbeats) {
+public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbeats, OffsetGapPlan gap) {
     /** Key among the details of the history. */
     private static final String FINDINGS = "findings";
 
@@ -56,7 +58,24 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                     MirrorSnapshot facts = MirrorSnapshot.of(view, check.mirror());
                     return check.move() == Move.FAILOVER ? MissingTopics.recalled(view, facts) : facts;
                 }),
-                check.call().heartbeats(check.destination()));
+                check.call().heartbeats(check.destination()),
+                new OffsetGapPlan(Optional.of(0L)));
+    }
+
+    /** Returns the same for a stop that can have an offset gap. */
+    public Opening with(OffsetGapPlan requested) {
+        return new Opening(check, before, heartbeats, requested);
+    }
+
+    private OffsetGapReview gaps(Evidence evidence) {
+        Set<String> own = ownTopics();
+        Map<String, Long> requested = new TreeMap<>();
+        before.topics().values().stream()
+                .filter(topic -> own.contains(topic.topic()) || topic.desired().offsetGap() > 0)
+                .filter(topic -> check.selected().test(topic.topic()))
+                .forEach(topic -> requested.put(topic.topic(), gap.of(before, topic)));
+        requested.values().removeIf(size -> size <= 0);
+        return new OffsetGapReview(requested, evidence.partitions());
     }
 
     /** Adds the findings to the report of a command that does not wait. */
@@ -64,7 +83,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         Observation seen =
                 Snapshot.despiteErrors(check.call(), check.destination(), before, check.selected(), heartbeats);
         Evidence known = check.evidence(seen);
-        return new Result(withFindings(report, seen, known), MissingTopics.details(known));
+        return new Result(gaps(known).before(withFindings(report, seen, known)), MissingTopics.details(known));
     }
 
     /** Completes the report of a command that has waited for its goals. */
@@ -86,9 +105,9 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         }
         Set<String> topics =
                 report.partitions().stream().map(PartitionResult::topic).collect(Collectors.toSet());
-        StopDetails stopped = StopDetails.of(
-                after, goals, known.with(seen.evidence(topics::contains).partitions(), known.coverage()));
-        return withDetails(report, stopped, topics, MissingTopics.details(known));
+        Evidence opened = known.with(seen.evidence(topics::contains).partitions(), known.coverage());
+        Result result = withDetails(report, StopDetails.of(after, goals, opened), topics, MissingTopics.details(known));
+        return new Result(gaps(opened).after(result.report()), result.recorded());
     }
 
     /** Leaves out the topics that another mirror has started since this one stopped them: they are meant to be fenced. */

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param excludes stronger than {@code patterns}
  * @param confirmedLoss as in {@link ScopedFailover}
  */
-public record ConsistentPlan(String mirror, TopicPatterns patterns, TopicPatterns excludes, long confirmedLoss) {
+public record ConsistentPlan(
+        String mirror, TopicPatterns patterns, TopicPatterns excludes, long confirmedLoss, OffsetGapPlan gap) {
     /** The name of the operation in the history and in messages. */
     public static final String NAME = "failover --consistent";
 
@@ -50,6 +51,38 @@ public record ConsistentPlan(String mirror, TopicPatterns patterns, TopicPattern
     /** Creates a plan that excludes nothing and accepts no old recovery point. */
     public ConsistentPlan(String mirror, TopicPatterns patterns) {
         this(mirror, patterns, TopicPatterns.parse(List.of()), ScopedFailover.UNCONFIRMED);
+    }
+
+    public ConsistentPlan(String mirror, TopicPatterns patterns, TopicPatterns excludes, long confirmedLoss) {
+        this(mirror, patterns, excludes, confirmedLoss, OffsetGapPlan.BY_SETTING);
+    }
+
+    public ConsistentPlan with(OffsetGapPlan other) {
+        return new ConsistentPlan(mirror, patterns, excludes, confirmedLoss, other);
+    }
+
+    /** Returns the offset gap, 0 for none. The coordinator completes an unfinished failover before it starts another. */
+    public long pendingGap(StateView view) {
+        MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
+        List<DesiredTopic> started = selected(facts).stream()
+                .filter(topic -> isUnfinished(facts, topic))
+                .toList();
+        return gap.pending(
+                facts,
+                started.isEmpty()
+                        ? selected(facts).stream()
+                                .filter(topic -> topic.state() != Desired.STOPPED)
+                                .toList()
+                        : started);
+    }
+
+    private DaemonRequest.CoordinatorRequest messageWithGap(StateView view, long expiresMs) {
+        long size = pendingGap(view);
+        boolean hadGap = selected(MirrorSnapshot.of(view, mirror)).stream()
+                .anyMatch(topic -> topic.desired().offsetGap() > 0);
+        return size > 0 || hadGap
+                ? new ScopedFailover(patterns.texts(), excludes.texts(), confirmedLoss, false, expiresMs, size)
+                : message(false, expiresMs);
     }
 
     /** Returns the request, in the form of release 0.2.0 unless an option needs the newer one. */
@@ -106,7 +139,7 @@ public record ConsistentPlan(String mirror, TopicPatterns patterns, TopicPattern
         List<StateRecord> withdrawn =
                 patterns.isEmpty() && excludes.isEmpty() ? OpenRequests.withdrawn(view, mirror) : List.of();
         records.addAll(withdrawn);
-        records.add(new StateRecord(key, message(false, expiresMs)));
+        records.add(new StateRecord(key, messageWithGap(view, expiresMs)));
         List<String> steps = withdrawn.isEmpty()
                 ? List.of()
                 : List.of("withdraw " + Plural.of(withdrawn.size(), "pending start request"));
@@ -153,7 +186,7 @@ public record ConsistentPlan(String mirror, TopicPatterns patterns, TopicPattern
                         excludes.texts().stream(), running.stream().filter(blocked::contains))
                 .toList();
         return Optional.of("mirrorctl failover " + mirror + " --consistent" + (drill ? " --drill" : "")
-                + option("--topics", patterns.texts()) + option("--exclude", excluded)
+                + option("--topics", patterns.texts()) + option("--exclude", excluded) + gap.option()
                 + (sets.confirmLoss() < 0 ? "" : " --confirm-loss " + sets.confirmLoss()));
     }
 

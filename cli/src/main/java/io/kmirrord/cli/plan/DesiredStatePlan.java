@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param patterns which topics; empty: all of the mirror
  */
-public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatterns patterns) {
+public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatterns patterns, OffsetGapPlan gap) {
+    public DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatterns patterns) {
+        this(verb, mirror, patterns, OffsetGapPlan.BY_SETTING);
+    }
 
     /**
      * Decides.
@@ -80,7 +83,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
             var generation = topic.generation();
             if (verb.stops() && ConsistentPlan.isUnfinished(facts, topic)) {
                 abandoned.add(topic.topic());
-            } else if (desired == topic.state() && verb != DesiredStateVerb.RECOVER) {
+            } else if (desired == topic.state() && verb != DesiredStateVerb.RECOVER && !changesGap(facts, topic)) {
                 goals.add(Goal.standing(topic.topic(), generation, desired));
                 continue;
             }
@@ -93,7 +96,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
                     topic.desired().confirmCut(),
                     topic.desired().seenEnds(),
                     verb.stops() ? null : ConsistentPlan.rewind(topic),
-                    topic.desired().offsetGap(),
+                    offsetGap(facts, topic),
                     stamp));
             goals.add(Goal.fresh(topic.topic(), generation, desired, facts.statesOf(topic.topicId())));
         }
@@ -107,6 +110,22 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
         Plan plan = new Plan(steps, writes, goals, notes);
         Plan marked = verb.stops() ? DrillMarks.addTo(plan, view, verb, facts, stamp) : plan;
         return completed(view, facts, topics.isEmpty(), marked, stamp);
+    }
+
+    /** A promotion or switchover loses no record, so it needs no gap. */
+    private long offsetGap(MirrorSnapshot facts, StateView.DesiredTopic topic) {
+        boolean mayLose = verb.stops() && verb != DesiredStateVerb.PROMOTE && verb != DesiredStateVerb.SWITCHOVER;
+        return mayLose ? gap.of(facts, topic) : topic.desired().offsetGap();
+    }
+
+    private boolean changesGap(MirrorSnapshot facts, StateView.DesiredTopic topic) {
+        return offsetGap(facts, topic) != topic.desired().offsetGap() && !OffsetGapPlan.isOpen(facts, topic);
+    }
+
+    /** Returns the offset gap of a stop or failover, 0 for none. */
+    public long pendingGap(StateView view) {
+        MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
+        return gap.pending(facts, matching(facts, patterns));
     }
 
     /** Adds what concerns the whole mirror, and the record of the operation. */

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param leaderEpoch of the state
  * @param lastMirrorEpoch from STOPPING on
  * @param lastMirrorOffset from STOPPING on
- * @param markOffset of the mark, null if the stop wrote none
+ * @param markOffset of the last mark, null if the stop wrote none
+ * @param offsetGap that the stop left, null if it left none
  * @param certainty of {@code lag}
  * @param asOf in UTC, the time of {@code sourceOffset} and {@code lag}
  * @param sourceConfirmed whether the source has recently confirmed {@code sourceOffset}
@@ -67,6 +68,7 @@ record PartitionReport(
         @Nullable Long lastMirrorOffset,
         @Nullable Integer stopEpoch,
         @Nullable Long markOffset,
+        @Nullable Long offsetGap,
         @Nullable FailureReport failure,
         Quantity.Certainty certainty,
         @Nullable String asOf,
@@ -113,6 +115,9 @@ record PartitionReport(
                 position == null ? null : known(position.lmo()),
                 state == null || state.stopEpoch() < 0 ? null : Integer.valueOf(state.stopEpoch()),
                 state == null || state.isUnmarked() ? null : known(state.mark()),
+                state == null || state.memory().offsetGaps().own() == 0
+                        ? null
+                        : known(state.memory().offsetGaps().own()),
                 state == null ? null : FailureReport.of(state, maxAttempts),
                 figure.certainty(),
                 figure.asOf(),

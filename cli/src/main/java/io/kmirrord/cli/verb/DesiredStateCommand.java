@@ -8,6 +8,7 @@ import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.failover.DesiredStateRun;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.OffsetGapPlan;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 
@@ -35,7 +36,7 @@ class DesiredStateCommand extends MirrorVerb {
         if (!stops()) {
             return execute();
         }
-        LocalFailoverHint hint = new LocalFailoverHint(mirror, topics.patterns().texts());
+        LocalFailoverHint hint = new LocalFailoverHint(mirror, topics.patterns().texts(), gap());
         try {
             int exitCode = execute();
             if (exitCode != ExitCode.OK) {
@@ -45,6 +46,10 @@ class DesiredStateCommand extends MirrorVerb {
         } catch (CliException e) {
             throw hint.addTo(e);
         }
+    }
+
+    OffsetGapPlan gap() {
+        return OffsetGapPlan.BY_SETTING;
     }
 
     private boolean stops() {
@@ -58,7 +63,7 @@ class DesiredStateCommand extends MirrorVerb {
 
     private int execute() {
         ChangeMode mode = change.mode();
-        DesiredStateRun run = new DesiredStateRun(invocation(), verb, topics.patterns(), mode, awaitsLeaders());
+        DesiredStateRun run = new DesiredStateRun(invocation(), verb, topics.patterns(), mode, awaitsLeaders(), gap());
         try (Destination destination = openReadable(Optional.of(mirror))) {
             return print(run.carryOut(destination, consent()));
         }

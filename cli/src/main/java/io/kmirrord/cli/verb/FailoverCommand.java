@@ -65,7 +65,8 @@ final class FailoverCommand extends StopCommand {
             throw CliError.CONTRADICTION.withRemedy("use --yes instead of --confirm", "--consistent", "--confirm");
         }
         Duration timeout = change.timeout();
-        ConsistentPlan plan = scope.plan(mirror, topics.patterns(), confirmedLoss);
+        ConsistentPlan plan =
+                scope.plan(mirror, topics.patterns(), confirmedLoss).with(gap());
         try (Destination destination = openReadable(Optional.of(mirror))) {
             ConsistentRun run = new ConsistentRun(invocation(), destination, plan, timeout, drill);
             return print(change.dryRun() ? run.preview() : run.carryOut(change.mode(), consent()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.view.ClosedPartitions;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -27,6 +28,7 @@ public final class Leaders {
             FakeCluster cluster, Function<WriteCheck, Map<PartitionId, ClosedPartitions.Cause>> closed) {
         List<String> requests = new ArrayList<>(DaemonRequest.CoordinatorRequest.types());
         requests.add(WriteCheck.CAPABILITY);
+        requests.add(OffsetGaps.CAPABILITY);
         for (int node : List.of(1, 2)) {
             cluster.state.seed(new StateRecord(
                     new RecordKey.Heartbeat(node),

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.plan.OffsetGapPlan;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class LocalFailoverHintTest {
-    private final LocalFailoverHint hint = new LocalFailoverHint("west", List.of("orders-.*", "bills"));
+    private final LocalFailoverHint hint =
+            new LocalFailoverHint("west", List.of("orders-.*", "bills"), OffsetGapPlan.BY_SETTING);
 
     @Test
     void theCommandOpensOnlyTheRequestedTopics() {

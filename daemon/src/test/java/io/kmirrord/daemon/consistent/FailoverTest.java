@@ -21,6 +21,7 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.StoppingStep;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryPoint;
@@ -111,6 +112,10 @@ class FailoverTest {
 
     /** Each step has a new coordinator. */
     private Failover.Progress step() {
+        return step(DaemonRequest.ScopedFailover.SAME_GAP);
+    }
+
+    private Failover.Progress step(long offsetGap) {
         GroupReset reset =
                 new GroupReset(groups, () -> new FakeCommits(groups, new AtomicReference<>()), (group, partitions) -> {
                     if (dies()) {
@@ -121,7 +126,7 @@ class FailoverTest {
                 });
         try {
             return new Failover(new MirrorState(topic, new DyingWriter(), "m", 1, () -> nowMs), reset, decision)
-                    .advance(scope());
+                    .advance(scope(), offsetGap);
         } catch (NoAnswerException e) {
             assertThat(e).hasMessageContaining("died");
             return new Failover.Waiting("a successor");
@@ -243,5 +248,20 @@ class FailoverTest {
 
     private Decision expiring(long expiresMs) {
         return new Decision(decision.topics(), List.of(), Set.of(), Set.of(), decision.point(), expiresMs);
+    }
+
+    @Test
+    void aSuccessorKeepsTheOffsetGapAndARequestCanWithdrawIt() {
+        writesLeft = 1;
+        step(5_000);
+        step();
+        assertThat(scope().topics().values())
+                .map(one -> one.desired().offsetGap())
+                .containsOnly(5_000L);
+        step(0);
+        assertThat(scope().topics().values())
+                .allMatch(Failover::isWaiting)
+                .map(one -> one.desired().offsetGap())
+                .containsOnly(0L);
     }
 }

@@ -56,4 +56,14 @@ final class CutContentTest {
         assertThat(of(mark(STOP), data(STOP, 5), marker(STOP)).reopensTransaction())
                 .isFalse();
     }
+
+    @Test
+    void anOffsetGapBelongsToTheStopButCompactedOffsetsBetweenTwoStopsDoNot() {
+        assertThat(of(mark(STOP), markAt(5_000, STOP)).ownOffsets()).isEqualTo(5_001);
+        assertThat(of(mark(STOP), markAt(5_000, 2 * STOP)).ownOffsets()).isEqualTo(2);
+    }
+
+    private static BatchHeader markAt(long offset, int epoch) {
+        return new BatchHeader(0, 100, offset, epoch, 0, (short) 0x20, 0, 0, 0, -1, (short) 0, 0, 1);
+    }
 }

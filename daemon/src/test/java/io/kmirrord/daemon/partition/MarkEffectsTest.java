@@ -158,4 +158,29 @@ final class MarkEffectsTest {
         assertThat(new MarkEffects(bridge, policy, Duration.ZERO).put(PARTITION, new Effect.PutMark(ID, LMO, 0)))
                 .isCompletedWithValue(new Event.MarkPut(ID, LMO));
     }
+
+    @Test
+    void anOlderBridgeWritesNoMarkInPlaceOfAGap() {
+        configure(Map.of("unmarked.state.logs", "false"));
+        bridge.rule(request -> request instanceof Request.MarkGap
+                ? new BridgeException(ErrorCode.INVALID_REQUEST, 33, "unknown type")
+                : null);
+        assertThat(marks.put(PARTITION, new Effect.PutMark(ID, LMO, 5_000)))
+                .failsWithin(Duration.ofSeconds(10))
+                .withThrowableThat()
+                .withMessageContaining("--offset-gap 0");
+        assertThat(bridge.requests(Request.ResetMark.class)).isEmpty();
+    }
+
+    @Test
+    void aWithdrawnGapThatWasWrittenIsRecordedIfTheBridgeDescribesIt() {
+        configure(Map.of("unmarked.state.logs", "false"));
+        long mark = LMO + 5_000;
+        bridge.log(PARTITION.bridgeId()).end(mark);
+        responses.add(new Response.StopFacts(0, mark + 1, false, true, true, new Response.Marks(LMO, mark)));
+        responses.add(new BridgeException(ErrorCode.INVALID_REQUEST, "unknown type"));
+        Effect.PutMark plain = new Effect.PutMark(ID, LMO, 0);
+        assertThat(marks.put(PARTITION, plain).join()).isEqualTo(new Event.MarkPut(ID, mark, 5_000));
+        assertThat(marks.put(PARTITION, plain).join()).isEqualTo(new Event.MarkPut(ID, mark + 1));
+    }
 }

@@ -29,11 +29,13 @@ import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +94,28 @@ final class TieredDestinationIT {
         Records.write(fixture.destination(), partition, 1, "local");
         committed.addAll(List.of("mirrored-0", "local-0"));
         assertThat(readCommitted(partition)).isEqualTo(committed);
+    }
+
+    /** A remote read does not continue in a local segment, so no segment may end inside the gap. */
+    @Test
+    void aConsumerLeavesAnUploadedOffsetGap() {
+        TopicPartition partition = new TopicPartition("gap", 0);
+        Records.create(fixture.source(), "gap", 1, 1);
+        Records.write(fixture.source(), partition, 1, "old");
+        mirror(partition);
+        mirrorctl("failover", partition, "--offset-gap", "2000000000", "--yes");
+        Records.write(fixture.destination(), partition, 1_500, 1_000);
+        TieredBrokers.await(admin, partition, OffsetSpec.earliestLocal(), 2_000_000_002);
+
+        assertThat(readCommitted(partition)).hasSize(1_501);
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", fixture.destination().bootstrapServers(), "auto.offset.reset", "none"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 800);
+            assertThat(consumer.poll(SOON)).first().returns(2_000_000_002L, ConsumerRecord::offset);
+        }
     }
 
     @Test

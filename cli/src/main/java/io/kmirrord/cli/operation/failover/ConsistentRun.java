@@ -21,6 +21,7 @@ import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.ConsistentPlan.Selection;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
+import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
@@ -76,7 +77,8 @@ public record ConsistentRun(
         Waiter waiter = change.waiter(destination, "the failover may still start or be running; " + again());
         Predicate<String> selected =
                 Snapshot.wanted(plan.patterns()).and(topic -> !plan.excludes().matches(topic));
-        Opening opening = Opening.before(new MoveCheck(call, destination, mirror(), Move.FAILOVER, selected, Set.of()));
+        Opening opening = Opening.before(new MoveCheck(call, destination, mirror(), Move.FAILOVER, selected, Set.of()))
+                .with(plan.gap());
         destination.write(request.records());
         call.note(VERB + " " + mirror() + ": waiting for the mirror's coordinator");
         Outcome outcome = requests().await(waiter, key).orElseThrow(() -> timedOut(change, unanswered(expiresMs)));
@@ -108,6 +110,7 @@ public record ConsistentRun(
     /** Returns the selected topics, after the checks that need no coordinator. */
     private Selection select() {
         Selection selection = destination.readToEnd(plan::select);
+        OffsetGapPlan.requireSupport(mirror(), destination.read(plan::pendingGap), call.heartbeats(destination));
         if (!destination.read(plan::unfinished).isEmpty()
                 || (selection.running().isEmpty() && !selection.rewound().isEmpty())) {
             // The command reports on a failover that has started, whatever has changed since.
@@ -335,7 +338,8 @@ public record ConsistentRun(
     }
 
     private String plain() {
-        return "A plain `mirrorctl failover " + mirror() + "` remains available, but can tear transactions";
+        return "A plain `mirrorctl failover " + mirror() + plan.gap().option()
+                + "` remains available, but can tear transactions";
     }
 
     private static String again() {

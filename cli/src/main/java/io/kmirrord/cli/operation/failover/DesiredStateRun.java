@@ -18,6 +18,7 @@ import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.Goal;
+import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StopDetails;
@@ -39,19 +40,27 @@ import java.util.function.UnaryOperator;
  * @param awaitsLeaders whether partitions without a leader are waited for
  */
 public record DesiredStateRun(
-        Invocation call, DesiredStateVerb verb, TopicPatterns patterns, ChangeMode change, boolean awaitsLeaders) {
+        Invocation call,
+        DesiredStateVerb verb,
+        TopicPatterns patterns,
+        ChangeMode change,
+        boolean awaitsLeaders,
+        OffsetGapPlan gap) {
     /** Makes the change. Only a stop needs consent; the other changes can be taken back */
     public ChangeReport carryOut(Destination destination, Consent consent) {
-        DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns);
+        DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns, gap);
         Stamp stamp = call.stamp();
         if (verb.stops()) {
+            OffsetGapPlan.requireSupport(
+                    call.mirror(), destination.readToEnd(plan::pendingGap), call.heartbeats(destination));
             confirm(destination, consent, view -> plan.decide(view, stamp));
         }
         // The confirmation may have taken long, and the time of a stop says which records of the source are later.
         Stamp agreed = stamp.at(call.clock().millis());
         Opening opening = verb.stops()
                 ? Opening.before(new MoveCheck(
-                        call, destination, call.mirror(), Move.FAILOVER, Snapshot.wanted(patterns), Set.of()))
+                                call, destination, call.mirror(), Move.FAILOVER, Snapshot.wanted(patterns), Set.of()))
+                        .with(gap)
                 : null;
         UnaryOperator<ChangeReport> review = opening == null || verb == DesiredStateVerb.DRILL
                 ? UnaryOperator.identity()

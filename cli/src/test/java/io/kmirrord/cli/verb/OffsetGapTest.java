@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.Leaders;
+import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.plan.DesiredStatePlan;
+import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.Operator;
+import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.Memory;
+import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.Touch;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.PartitionProgress;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class OffsetGapTest {
+    private static final long LMO = 100;
+
+    private final FakeCluster cluster = VerbFixture.west();
+
+    @BeforeEach
+    void setUp() {
+        Map<String, String> config = Map.of(
+                "source.bootstrap.servers", "source:9092", "consistent.failover", "true", OffsetGaps.SETTING, "5000");
+        cluster.state.seed(new StateRecord(
+                new RecordKey.Mirror("west", 2, "op-0"),
+                new RecordValue.Mirror(
+                        config,
+                        List.of("orders", "users"),
+                        List.of(),
+                        null,
+                        Samples.GENERATION - 1,
+                        false,
+                        Samples.GENERATION - 1)));
+        VerbFixture.caughtUp(cluster);
+    }
+
+    /** Lets upgraded daemons stop the topic with a given last mark. */
+    private void stopsWith(long mark, long gap) {
+        Memory memory = Memory.beginning(null).withTouch(Touch.MIRRORED).withOffsetGaps(new OffsetGaps(List.of(), gap));
+        Recorded stop = new Recorded(
+                new EffectId(Samples.GENERATION, Samples.EPOCH, 50),
+                StateName.STOPPED,
+                "",
+                StateName.STOPPED,
+                memory,
+                -1,
+                new Position("source", 5, LMO, 1 << 20, 0),
+                1 << 20,
+                mark,
+                null,
+                0,
+                -1,
+                FakeCluster.NOW_MS);
+        cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic
+                ? List.of(Samples.record("west", "users", 0, stop))
+                : List.of());
+        Leaders.confirm(cluster);
+    }
+
+    private String run(int exitCode, String verb, String options) {
+        FakeCluster.Run run = cluster.run((verb + " west --topics users " + options).split(" ", -1));
+        assertThat(run.exitCode()).as("%s", run).isEqualTo(exitCode);
+        return run.out() + run.err();
+    }
+
+    private long requested() {
+        return cluster.state.view().desired("west", "users").orElseThrow().offsetGap();
+    }
+
+    @Test
+    void theSettingAppliesAndItsOffsetsAreNoAbortedTransactions() {
+        stopsWith(LMO + 2 + 5_000, 5_000);
+        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("offset gap: 5000", "transactions aborted: 2");
+        assertThat(requested()).isEqualTo(5_000);
+    }
+
+    @Test
+    void aRepeatedCommandKeepsTheGapOfAnUnfinishedStopUnlessItHasTheFlag() {
+        Leaders.confirm(cluster);
+        run(ExitCode.OK, "stop", "--yes --no-wait --offset-gap 7000");
+        run(ExitCode.OK, "failover", "--yes --no-wait");
+        assertThat(requested()).isEqualTo(7_000);
+        run(ExitCode.OK, "failover", "--yes --no-wait --offset-gap 0");
+        assertThat(requested()).isZero();
+    }
+
+    @Test
+    void anOlderDaemonPreventsOnlyTheGap() {
+        assertThat(run(ExitCode.REFUSED, "failover", "--yes")).contains("KM2060", "--offset-gap 0");
+        assertThat(run(ExitCode.REFUSED, "failover", "--yes --consistent")).contains("KM2060");
+        assertThat(VerbFixture.values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
+        VerbFixture.obey(cluster, StateName.STOPPED);
+        run(ExitCode.OK, "failover", "--yes --offset-gap 0");
+    }
+
+    @Test
+    void aPartitionThatOpenedWithoutTheGapIsNoSuccess() {
+        stopsWith(LMO, 0);
+        assertThat(run(ExitCode.PARTIAL, "failover", "--yes")).contains("offset gap of 0 instead of 5000");
+        run(ExitCode.PARTIAL, "failover", "--yes");
+    }
+
+    @Test
+    void aGapThatTheSourceHasPassedIsNoSuccess() {
+        PartitionProgress lagging = Samples.progress("west", "users", 0, 9_000, LMO);
+        cluster.progress.put(lagging.partition(), lagging);
+        stopsWith(LMO + 5_000, 5_000);
+        assertThat(run(ExitCode.OK, "failover", "--dry-run")).contains("smaller than the lag of users-0");
+        assertThat(run(ExitCode.PARTIAL, "failover", "--yes")).contains("had reached 9000", "last known: 8900");
+    }
+
+    @Test
+    void aStateLogIsNamed() {
+        stopsWith(LMO - 1, 0);
+        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("without the mark: users-0");
+    }
+
+    @Test
+    void aPlannedMoveLeavesNoGap() {
+        for (DesiredStateVerb verb : List.of(DesiredStateVerb.PROMOTE, DesiredStateVerb.SWITCHOVER)) {
+            Plan plan = new DesiredStatePlan(verb, "west", TopicPatterns.parse(List.of()))
+                    .decide(
+                            cluster.state.view(),
+                            new Stamp("op-1", FakeCluster.NOW_MS, new Operator("test", "host", "0.4.0")));
+            assertThat(plan.records().stream()
+                            .flatMap(record -> record.value() instanceof RecordValue.MirrorTopic topic
+                                    ? Stream.of(topic.offsetGap())
+                                    : Stream.empty()))
+                    .containsExactly(0L, 0L);
+        }
+    }
+
+    @Test
+    void sizesOutsideTheRangeAreRejected() {
+        for (String size : List.of("999", "2000000001", "-1", "1e9", "99999999999999999999")) {
+            assertThat(run(ExitCode.USAGE, "failover", "--yes --offset-gap=" + size))
+                    .contains(size, "1000 to 2000000000");
+            assertThat(cluster.run("config", "west", "--set", OffsetGaps.SETTING + "=" + size)
+                            .exitCode())
+                    .isEqualTo(ExitCode.USAGE);
+        }
+    }
+}
