@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which records under one mirror's name are obsolete. Requests, salvages, reports and sync records are removed by their
+ * Decides which records under one mirror's name are obsolete. Requests, salvages, reports and replaced sync records are removed by their
  * writers while the mirror exists. Immutable and pure.
  *
  * @param definition null if the mirror was deleted, or this cluster only has the history of its switchovers
@@ -58,7 +58,7 @@ record ObsoleteRecords(
      * operator ends. One that the definition names would be reported as missing without its stop.
      */
     Set<String> forgettable() {
-        if (definition == null || isOver()) {
+        if (definition == null) {
             return Set.of();
         }
         Set<String> names = new TreeSet<>(topics.keySet());
@@ -68,9 +68,26 @@ record ObsoleteRecords(
         return names;
     }
 
-    /** A repeated failover and a failback read such a mirror. Without its last topic, it would also start topics again. */
-    private boolean isOver() {
-        return !topics.isEmpty() && topics.keySet().stream().allMatch(this::isStopped);
+    /** Returns the time of the last stop if all topics are stopped, or else a time that never comes. */
+    private long endedMs() {
+        return topics.keySet().stream().allMatch(this::isStopped)
+                ? topics.values().stream().mapToLong(DesiredTopic::atMs).max().orElse(Long.MAX_VALUE)
+                : Long.MAX_VALUE;
+    }
+
+    /** One topic of a mirror's last stop stays: a repeated failover needs its time, and a mirror without topics starts new ones. */
+    private Set<String> forgotten(Absence absence) {
+        Set<String> forgotten = new HashSet<>(forgettable());
+        forgotten.retainAll(absence.onBothClusters());
+        long endedMs = endedMs();
+        List<String> last = topics.values().stream()
+                .filter(topic -> topic.atMs() == endedMs)
+                .map(DesiredTopic::topic)
+                .toList();
+        if (!last.isEmpty() && forgotten.containsAll(last)) {
+            forgotten.remove(last.get(0));
+        }
+        return forgotten;
     }
 
     private boolean isStopped(String name) {
@@ -113,8 +130,7 @@ record ObsoleteRecords(
      * @param operations how many of the newest stay in the history
      */
     Set<RecordKey> keys(Absence absence, int operations) {
-        Set<String> forgotten = new HashSet<>(forgettable());
-        forgotten.retainAll(absence.onBothClusters());
+        Set<String> forgotten = forgotten(absence);
         Set<String> history = history(operations);
         // A definition that is merely missing, as after a truncation of the state topic, can still be imported.
         boolean deleted =
@@ -193,6 +209,15 @@ record ObsoleteRecords(
                     || key.generation() < newest.generation()
                     || (!isStop(record) && key.revision() < newest.desired().revision());
         }
+        if (record.key() instanceof RecordKey.GroupSync key) {
+            return forgotten.contains(key.topic());
+        }
+        if (record.key() instanceof RecordKey.ShareGroupSync key) {
+            return forgotten.contains(key.topic());
+        }
+        if (record.key() instanceof RecordKey.ConfigSync key) {
+            return forgotten.contains(key.topic());
+        }
         if (record.key() instanceof RecordKey.Drill key) {
             return forgotten.contains(key.topic());
         }
@@ -217,6 +242,7 @@ record ObsoleteRecords(
     private Set<String> history(int newest) {
         Set<String> kept = new HashSet<>();
         Map<String, Long> times = new TreeMap<>();
+        long endedMs = endedMs();
         for (StateRecord record : records) {
             if (record.key() instanceof RecordKey.Operation key
                     && record.value() instanceof RecordValue.Operation operation) {
@@ -224,6 +250,11 @@ record ObsoleteRecords(
                 if (movedTopics(operation)) {
                     kept.add(key.operationId());
                 }
+            } else if (record.key() instanceof RecordKey.OperationOutcome key
+                    && record.value() instanceof RecordValue.Outcome outcome
+                    && outcome.atMs() >= endedMs) {
+                // It can name the topics that a failover found missing.
+                kept.add(key.operationId());
             } else if (record.key() instanceof RecordKey.MirrorTopic key
                     && isStop(record)
                     && isStoppedSince(key.topic(), key.generation())) {
@@ -232,7 +263,7 @@ record ObsoleteRecords(
         }
         times.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .limit(isOver() ? times.size() : newest)
+                .limit(newest)
                 .forEach(one -> kept.add(one.getKey()));
         return kept;
     }

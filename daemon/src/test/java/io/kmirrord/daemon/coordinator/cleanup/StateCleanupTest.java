@@ -102,7 +102,7 @@ final class StateCleanupTest {
         DESTINATION_HAS_IT,
         DESTINATION_DENIES,
         NOT_STOPPED,
-        FAILED_OVER,
+        LAST_TOPIC,
         NAMED,
         DRILLED,
         NOT_COORDINATOR
@@ -120,7 +120,7 @@ final class StateCleanupTest {
             case DESTINATION_HAS_IT -> site.destination.topic("t-old", OLD, 1);
             case DESTINATION_DENIES -> site.destination.hide("t-old");
             case NOT_STOPPED -> site.states.desired("m", "t-old", OLD, 11, 0, Desired.PAUSED);
-            case FAILED_OVER -> site.states.desired("m", "t-live", LIVE, 10, 1, Desired.STOPPED);
+            case LAST_TOPIC -> site.topic.put(new RecordKey.MirrorTopic("m", "t-live", 10, 0, "op"), null);
             case NAMED -> site.states.configure("m", "source", Map.of(), List.of("t-.*", "t-old"));
             case DRILLED -> site.topic.put(new RecordKey.Drill("m", "t-old"), new RecordValue.Drill(10, List.of(), 0));
             case NOT_COORDINATOR -> coordinates.set(false);
@@ -223,10 +223,13 @@ final class StateCleanupTest {
     }
 
     @Test
-    void aFailedOverMirrorKeepsItsWholeHistory() {
-        site.states.desired("m", "t-live", LIVE, 10, 1, Desired.STOPPED);
+    void aStoppedMirrorForgetsDeletedTopicsButNoResultSinceItsStop() {
+        site.topic.put(
+                new RecordKey.MirrorTopic("m", "t-live", 10, 1, "op"),
+                new RecordValue.MirrorTopic(LIVE, Desired.STOPPED, false, false, 21));
         IntStream.range(20, 25).forEach(at -> operation("s" + at, "stop", at));
         passTheDelay();
-        assertThat(history()).hasSize(5);
+        assertThat(history()).containsOnly("s21", "s22", "s23", "s24");
+        assertThat(site.states.facts("m").own()).containsOnlyKeys("t-live");
     }
 }
