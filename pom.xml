@@ -44,11 +44,15 @@
     <kafka.line43.version>4.3.1</kafka.line43.version>
     <kafka.line44.version>4.4.0</kafka.line44.version>
 
-    <netty.version>4.2.18.Final</netty.version>
-    <jackson.version>2.23.0</jackson.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <jackson.version>2.23.1</jackson.version>
+    <!-- Newer than those of kafka-clients, because the daemon decompresses a source's batches with them. -->
+    <snappy-java.version>1.1.10.12</snappy-java.version>
+    <lz4-java.version>1.11.4</lz4-java.version>
+    <zstd-jni.version>1.5.7-29</zstd-jni.version>
     <re2j.version>1.8</re2j.version>
     <picocli.version>4.7.7</picocli.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.17.4</micrometer.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- What stock brokers carry: the bridge compiles against it, so that no newer method can slip in. -->
@@ -60,8 +64,8 @@
     <slf4j-reload4j.version>1.7.36</slf4j-reload4j.version>
     <!-- For lines before 2.4: their own 3.4.13 or 3.4.14 resolves no address on JDK 14 and later (ZOOKEEPER-3779). -->
     <zookeeper34.version>3.4.10</zookeeper34.version>
-    <mima.version>2.4.34</mima.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <mima.version>2.4.48</mima.version>
+    <jspecify.version>1.0.1</jspecify.version>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -164,6 +168,21 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>${snappy-java.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4-java.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd-jni.version}</version>
       </dependency>
       <dependency>
         <groupId>net.bytebuddy</groupId>
