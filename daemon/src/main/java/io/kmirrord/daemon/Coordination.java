@@ -56,6 +56,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -203,6 +204,11 @@ final class Coordination implements AutoCloseable {
     /** Configs of the topics of this cluster. */
     ClusterConfigs configs() {
         return configs;
+    }
+
+    /** Lists the topics of this cluster. Thread-safe. */
+    CompletableFuture<Set<UUID>> topicIds() {
+        return new AdminDestination(admin, drain).topicNames().thenApply(Map::keySet);
     }
 
     /** Name of this host, for operators. */

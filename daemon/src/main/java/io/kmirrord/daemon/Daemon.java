@@ -189,7 +189,7 @@ final class Daemon implements AutoCloseable {
                 config, network, bridge, pace, metrics, status, node, shards, io, hello, topic, addresses, observer,
                 fatal);
         running = started;
-        status.activities(new Activities(topic, bridge, System::currentTimeMillis));
+        status.activities(new Activities(topic, bridge, started::topicIds, System::currentTimeMillis));
         node.repeat(
                 () -> {
                     if (!closed && topic.health().state() == Health.State.LOST) {

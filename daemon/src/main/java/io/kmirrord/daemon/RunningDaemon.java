@@ -36,6 +36,9 @@ import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.client.StateClients;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
@@ -159,6 +162,11 @@ final class RunningDaemon implements AutoCloseable {
             fatal.accept("another daemon was started for node " + nodeId
                     + " after this one; run one daemon per node, and check which processes use this bridge socket");
         }
+    }
+
+    /** Thread-safe. */
+    CompletableFuture<Set<UUID>> topicIds() {
+        return coordination.topicIds();
     }
 
     void leaderships(List<LocalLeadership> changed) {

@@ -55,7 +55,7 @@ final class ImageFilesIT {
                     .filter(line -> line.matches("ARG [A-Z]+_IMAGE=.*|FROM [^$].*|image: (?!kmirrord-demo).*"))
                     .forEach(named::add);
         }
-        assertThat(named).hasSize(4).allMatch(line -> line.matches(".*:[0-9v].*@sha256:[0-9a-f]{64}"));
+        assertThat(named).hasSize(5).allMatch(line -> line.matches(".*:[0-9v].*@sha256:[0-9a-f]{64}"));
     }
 
     @Test

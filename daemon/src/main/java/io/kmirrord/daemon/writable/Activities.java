@@ -9,16 +9,28 @@ import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Reads the {@link Activity} of mirrors from the state topic and the local bridge. Thread-safe.
  *
+ * @param topicIds lists the topics of this cluster
  * @param nowMs wall clock
  */
-public record Activities(StateTopic topic, BridgeClient bridge, LongSupplier nowMs) {
-    private record Topics(List<DesiredTopic> all, Set<String> drilled) {}
+public record Activities(
+        StateTopic topic, BridgeClient bridge, Supplier<CompletableFuture<Set<UUID>>> topicIds, LongSupplier nowMs) {
+    private record Topics(List<DesiredTopic> all, Set<String> drilled) {
+        Topics among(Set<UUID> ids) {
+            return new Topics(
+                    all.stream()
+                            .filter(one -> one.topicId() != null && ids.contains(one.topicId()))
+                            .toList(),
+                    drilled);
+        }
+    }
 
     /** Does not block. Fails if the state topic or the bridge is unusable, because an outdated role would move clients. */
     public CompletableFuture<Activity> of(String mirror) {
@@ -28,7 +40,16 @@ public record Activities(StateTopic topic, BridgeClient bridge, LongSupplier now
                     new IllegalStateException("state topic not healthy: " + health.text()));
         }
         return topic.read(view -> new Topics(List.copyOf(view.topics(mirror).values()), view.drilled(mirror)))
-                .thenCompose(this::judge);
+                .thenCompose(this::judgeExisting);
+    }
+
+    /** A deleted topic keeps its fence until the cleanup, and never opens. */
+    private CompletableFuture<Activity> judgeExisting(Topics topics) {
+        return judge(topics)
+                .thenCompose(
+                        activity -> activity.role() == Activity.Role.OPENING || activity.role() == Activity.Role.CLOSED
+                                ? topicIds.get().thenApply(topics::among).thenCompose(this::judge)
+                                : CompletableFuture.completedFuture(activity));
     }
 
     private CompletableFuture<Activity> judge(Topics topics) {

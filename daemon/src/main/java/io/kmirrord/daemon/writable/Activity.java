@@ -6,8 +6,10 @@ import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -51,7 +53,7 @@ public record Activity(Role role, OptionalLong sinceMs) {
             Map<UUID, Fence> fences,
             Map<UUID, Hold> holds,
             long nowMs) {
-        Set<Role> roles = EnumSet.noneOf(Role.class);
+        List<Role> roles = new ArrayList<>();
         long sinceMs = 0;
         boolean partlyOpen = false;
         for (DesiredTopic topic : topics) {
@@ -66,11 +68,14 @@ public record Activity(Role role, OptionalLong sinceMs) {
                         fence.phase() == Phase.STOPPED || fence.exceptions().containsValue(Phase.STOPPED);
             }
         }
-        Role role = ofAll(roles);
+        Role role = ofAll(Set.copyOf(roles));
         if (role == Role.ACTIVE || (role == Role.OPENING && partlyOpen && nowMs - sinceMs > OPENING_MS)) {
             return new Activity(role, OptionalLong.of(sinceMs));
         }
-        return new Activity(role, role == Role.STANDBY ? OptionalLong.of(0) : OptionalLong.empty());
+        // Retired topics stay stopped, so a standby need not mirror all. Stopped topics never attract clients by their
+        // number.
+        boolean standby = 2 * Collections.frequency(roles, Role.STANDBY) > roles.size();
+        return new Activity(role, standby ? OptionalLong.of(0) : OptionalLong.empty());
     }
 
     private static Role ofStopped(DesiredTopic topic, Fence fence, @Nullable Hold hold) {

@@ -95,4 +95,12 @@ final class ActivityTest {
                 new Fence("other", GENERATION + 1, Phase.MIRRORING, -1, new TreeMap<>()));
         expect(LATE_MS, Role.STANDBY, OptionalLong.of(0));
     }
+
+    @Test
+    void anUndoneFailoverReturnsTheClientsDespiteARetiredTopic() {
+        topic("retired", Desired.STOPPED, Phase.STOPPED);
+        topic("a", Desired.MIRRORING, Phase.MIRRORING);
+        topic("b", Desired.MIRRORING, Phase.MIRRORING);
+        expect(LATE_MS, Role.MIXED, OptionalLong.of(0));
+    }
 }

@@ -50,7 +50,9 @@ final class LoadBalancerIT {
     @Test
     void clientsFollowASwitchoverAndAFailoverAndNeverReturnToTheLostCluster() throws IOException {
         Records.create(sites.cluster("west"), Fleet.INPUT, 2, 1);
-        sites.mirror(Fleet.INPUT);
+        Records.create(sites.cluster("west"), "app-retired", 1, 1);
+        sites.mirror("app-.*");
+        retire("app-retired");
         SupervisedProcess proxy = CLUSTERS.manage(SupervisedProcess.start(haproxy()));
         Application producer = start(Client.JAVA_PRODUCER);
         Application consumer = start(Client.JAVA_CLASSIC);
@@ -103,6 +105,21 @@ final class LoadBalancerIT {
                 .hasCauseInstanceOf(TimeoutException.class);
         daemon("west").start();
         assertThat(clusterId(bootstrap())).isEqualTo(west);
+    }
+
+    /** Leaves a fence that never opens. */
+    private void retire(String topic) {
+        for (String cluster : List.of("west", "east")) {
+            sites.site(cluster)
+                    .offsets()
+                    .admin()
+                    .deleteTopics(List.of(topic))
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        }
+        sites.run(ExitCode.OK, "--cluster east stop west --yes --topics " + topic);
     }
 
     /** Only the addresses differ from the shipped file. */
