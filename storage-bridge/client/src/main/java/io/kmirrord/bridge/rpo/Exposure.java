@@ -5,21 +5,30 @@ package io.kmirrord.bridge.rpo;
  * The part of its limit that a partition has used, or the worst of several partitions. Immutable.
  *
  * @param ageMs the destination has every record that is older than this; -1 if no leader knows such a time
- * @param waitingMs for how long a new leader has waited for the confirmation that opens it; -1 if none waits
+ * @param waitingMs for how long a new leader has waited for the confirmation that opens it; negative if none waits
  */
 public record Exposure(long ageMs, long waitingMs) {
     public static final Exposure NONE = new Exposure(-1, -1);
+
+    /** Of a leader that has released its limit automatically. Daemons of 0.3.0 read it as {@link #NONE}. */
+    public static final Exposure RELEASED = new Exposure(-1, -2);
 
     /** Every election closes a partition briefly, which is not worth an alert. */
     private static final long ELECTION_MS = 10_000;
 
     public Exposure worst(Exposure other) {
-        return new Exposure(Math.max(ageMs, other.ageMs), Math.max(waitingMs, other.waitingMs));
+        long longestMs = Math.max(waitingMs, other.waitingMs);
+        return new Exposure(
+                Math.max(ageMs, other.ageMs), longestMs < 0 ? Math.min(waitingMs, other.waitingMs) : longestMs);
+    }
+
+    public boolean isReleased() {
+        return waitingMs == RELEASED.waitingMs;
     }
 
     /** Returns what it becomes if nothing is confirmed for a time. */
     public Exposure after(long ms) {
-        return new Exposure(ageMs < 0 ? -1 : ageMs + ms, waitingMs < 0 ? -1 : waitingMs + ms);
+        return new Exposure(ageMs < 0 ? -1 : ageMs + ms, waitingMs < 0 ? waitingMs : waitingMs + ms);
     }
 
     /** Returns whether writes are rejected for another reason than a recent election. */

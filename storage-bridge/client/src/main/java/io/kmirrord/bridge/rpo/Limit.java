@@ -12,17 +12,24 @@ import java.util.stream.Stream;
 /**
  * The RPO limit of a source topic: value of the dynamic config {@code kmirrord.rpo.<topicId>}, stored beside the fences. Immutable.
  *
- * <p>Text form: {@code v1;<attempt>;<step>;<maxMs>;<mirror>;<destination>;<principal>,...}, with URL-encoded names.
+ * <p>Text form: {@code v1;<attempt>;<step>;<maxMs>;<mirror>;<destination>;<principal>,...}, with URL-encoded names. The {@link Terms}
+ * follow the principals, in their list.
  *
  * @param attempt orders the commands; a later attempt replaces an earlier one
  * @param maxMs 0 delays each acknowledgement until the destination has confirmed its records
  * @param destination cluster id of the mirror
  * @param principals that may confirm progress; each destination host can have its own
  */
-public record Limit(long attempt, Step step, long maxMs, String mirror, String destination, List<String> principals) {
+public record Limit(
+        long attempt, Step step, long maxMs, String mirror, String destination, List<String> principals, Terms terms) {
     public static final String CONFIG_PREFIX = "kmirrord.rpo.";
     public static final long LOWEST_MS = 5_000;
     public static final long HIGHEST_MS = 86_400_000;
+
+    /** Under an automatic release, a leader confirms only if the controller knew it as the leader within this time. */
+    public static final long LEADERSHIP_MS = 5_000;
+
+    public static final long LOWEST_RELEASE_MS = 2 * LEADERSHIP_MS;
 
     /** Per mirror. With {@link #MAX_TEXT}, a change fits into one batch of the metadata log. */
     public static final int MAX_TOPICS = 1_000;
@@ -41,8 +48,58 @@ public record Limit(long attempt, Step step, long maxMs, String mirror, String d
         RELEASED
     }
 
+    /**
+     * The options that limits of 0.3.0 lack. Each is stored as a word without a colon, which no principal equals. A bridge of 0.3.0
+     * therefore reads the limit and ignores its terms: it never admits a write that an enforced limit forbids.
+     *
+     * @param inherited whether a new leader continues from the confirmed time that an earlier leader recorded
+     * @param releaseAfterMs for how long a leader rejects writes before it reopens until the mirror has caught up; 0: indefinitely
+     * @param pending whether the controller enforces an observed limit as soon as every partition has met it
+     */
+    public record Terms(boolean inherited, long releaseAfterMs, boolean pending) {
+        public static final Terms NONE = new Terms(false, 0, false);
+
+        private static final String INHERITED = "inherited";
+        private static final String PENDING = "pending";
+        private static final String RELEASE = "release-after-";
+
+        private static Terms of(List<String> words) {
+            return new Terms(
+                    words.contains(INHERITED),
+                    words.stream()
+                            .filter(word -> word.matches(RELEASE + "[1-9][0-9]{0,11}"))
+                            .mapToLong(word -> Long.parseLong(word.substring(RELEASE.length())))
+                            .max()
+                            .orElse(0),
+                    words.contains(PENDING));
+        }
+
+        private List<String> words() {
+            return Stream.of(
+                            inherited ? INHERITED : "",
+                            releaseAfterMs > 0 ? RELEASE + releaseAfterMs : "",
+                            pending ? PENDING : "")
+                    .filter(word -> !word.isEmpty())
+                    .toList();
+        }
+    }
+
     public Limit {
         principals = List.copyOf(principals);
+    }
+
+    /** Creates a limit without terms. */
+    public Limit(long attempt, Step step, long maxMs, String mirror, String destination, List<String> principals) {
+        this(attempt, step, maxMs, mirror, destination, principals, Terms.NONE);
+    }
+
+    public Limit withPrincipals(List<String> others) {
+        return new Limit(attempt, step, maxMs, mirror, destination, others, terms);
+    }
+
+    /** Returns whether the controller is yet to enforce it. */
+    public boolean isPending() {
+        return step == Step.OBSERVED && terms.pending();
     }
 
     /** Returns the value that ends a mirror's limit. */
@@ -52,7 +109,7 @@ public record Limit(long attempt, Step step, long maxMs, String mirror, String d
 
     /** Returns the same attempt at another step. */
     public Limit at(Step next) {
-        return new Limit(attempt, next, maxMs, mirror, destination, principals);
+        return new Limit(attempt, next, maxMs, mirror, destination, principals, terms);
     }
 
     /** Returns whether a limit is 0, or within the accepted range. */
@@ -88,7 +145,9 @@ public record Limit(long attempt, Step step, long maxMs, String mirror, String d
     /** Returns the value to store. {@link #parse} is its inverse. */
     public String toText() {
         return "v1;" + attempt + ";" + step + ";" + maxMs + ";" + encode(mirror) + ";" + encode(destination) + ";"
-                + principals.stream().map(Limit::encode).collect(Collectors.joining(","));
+                + Stream.concat(principals.stream(), terms.words().stream())
+                        .map(Limit::encode)
+                        .collect(Collectors.joining(","));
     }
 
     /**
@@ -107,16 +166,19 @@ public record Limit(long attempt, Step step, long maxMs, String mirror, String d
             throw new IllegalArgumentException(
                     "an RPO limit of " + maxMs + " ms; accepted: 0, or " + LOWEST_MS + " to " + HIGHEST_MS);
         }
+        List<String> words = Stream.of(fields[6].split(",", -1))
+                .filter(one -> !one.isEmpty())
+                .map(Limit::decode)
+                .toList();
+        Terms terms = Terms.of(words);
         return new Limit(
                 Long.parseLong(fields[1]),
                 Step.valueOf(fields[2]),
                 maxMs,
                 decode(fields[4]),
                 decode(fields[5]),
-                Stream.of(fields[6].split(",", -1))
-                        .filter(one -> !one.isEmpty())
-                        .map(Limit::decode)
-                        .toList());
+                words.stream().filter(word -> !terms.words().contains(word)).toList(),
+                terms);
     }
 
     /** As {@link #parse}, but returns {@link #UNREADABLE} instead of throwing. */

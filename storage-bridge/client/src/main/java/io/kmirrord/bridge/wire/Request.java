@@ -251,6 +251,22 @@ public sealed interface Request {
     record DescribeRpoLimits() implements Request {}
 
     /**
+     * Partitions of which the destination has every record that is older than {@code ageMs}.
+     *
+     * @param attempt of the topic's RPO limit
+     * @param leaderEpochs by partition
+     */
+    record ConfirmedTopic(UUID topicId, long attempt, long ageMs, Map<Integer, Integer> leaderEpochs) {}
+
+    /**
+     * Records confirmed times for later leaders, and enforces a pending limit whose partitions all have one. Outdated attempts and
+     * leader epochs are ignored. Answer: {@link Response.Written}.
+     *
+     * @param wallMs not after the time at which the ages were measured
+     */
+    record PutRpoTimes(long wallMs, List<ConfirmedTopic> topics) implements Request {}
+
+    /**
      * Keeps the log cleaner of every replica below an offset, while the topic's fence has this mirror and generation and the
      * partition is not STOPPED. Idempotent. Limits only rise; a partition that was never named has limit 0. A cleaning round
      * that started before the topic had a limit still completes. Answer: {@link Response.Written}.
@@ -280,6 +296,7 @@ public sealed interface Request {
                 || this instanceof ValidateTopic
                 || this instanceof PutHold
                 || this instanceof PutRpoLimit
+                || this instanceof PutRpoTimes
                 || this instanceof LimitCleaner
                 || this instanceof ReleaseCleaner
                 || this instanceof EnsureEpoch

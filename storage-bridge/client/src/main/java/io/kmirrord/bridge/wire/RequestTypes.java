@@ -45,6 +45,7 @@ import java.util.UUID;
  * 31 DESCRIBE_RPO_LIMITS   -
  * 32 DESCRIBE_STOP         partition, int32 leader epoch, int64 LMO
  * 33 MARK_GAP              ref, partition, int32 leader epoch, int64 gap
+ * 36 PUT_RPO_TIMES         int64 wall ms, list of (uuid topic id, int64 attempt, int64 age ms, map of int32 partition to int32 epoch)
  * </pre>
  */
 final class RequestTypes {
@@ -337,6 +338,15 @@ final class RequestTypes {
                     (out, m) -> {},
                     in -> new Request.DescribeRpoLimits()),
             new MessageType<>(
+                    36,
+                    "PUT_RPO_TIMES",
+                    Request.PutRpoTimes.class,
+                    (out, m) -> {
+                        out.int64(m.wallMs());
+                        out.list(m.topics(), RequestTypes::writeConfirmed);
+                    },
+                    in -> new Request.PutRpoTimes(in.int64("wall ms"), in.list("topics", RequestTypes::readConfirmed))),
+            new MessageType<>(
                     32,
                     "DESCRIBE_STOP",
                     Request.DescribeStop.class,
@@ -376,6 +386,21 @@ final class RequestTypes {
                 in.int32("first leader epoch"),
                 in.map("configs", r -> r.text("key"), r -> r.text("value")),
                 ValueFields.fence(in));
+    }
+
+    private static void writeConfirmed(FieldWriter out, Request.ConfirmedTopic m) {
+        out.uuid(m.topicId());
+        out.int64(m.attempt());
+        out.int64(m.ageMs());
+        out.map(m.leaderEpochs(), FieldWriter::int32, FieldWriter::int32);
+    }
+
+    private static Request.ConfirmedTopic readConfirmed(FieldReader in) throws BridgeException {
+        return new Request.ConfirmedTopic(
+                in.uuid("topic id"),
+                in.int64("attempt"),
+                in.int64("age ms"),
+                in.map("leader epochs", r -> r.int32("partition"), RequestTypes::epoch));
     }
 
     private static List<UUID> topicIds(FieldReader in) throws BridgeException {

@@ -201,6 +201,7 @@ public final class FenceView {
     Set<Uuid> load(MetadataDelta delta, MetadataImage image) {
         nextProducerId = image.producerIds().nextProducerId();
         topics = image.topics();
+        rpo.controllerAt(image.provenance().lastContainedLogTimeMs());
         if (loaded && delta.configsDelta() == null) {
             return Set.of();
         }

@@ -53,6 +53,8 @@ final class AuditLog {
                 || request instanceof Request.DescribeMove
                 || request instanceof Request.DescribeStop
                 || request instanceof Request.DescribeRpoLimits
+                || (request instanceof Request.PutRpoTimes times
+                        && times.topics().isEmpty())
                 || request instanceof Request.DescribeCleanerLimits
                 || request instanceof Request.Append
                 || request instanceof Request.Await

@@ -46,6 +46,7 @@ public final class KafkaOperations implements BridgeOperations {
         node.addImageListener(new SnapshotKeeper(node));
         node.addImageListener(new OpenedLogs(node));
         this.controllers = new ControllerLinks(node);
+        node.addImageListener(new RpoTimeKeeper(node, controllers));
     }
 
     /** Looks members of the broker up with the first request: earlier its classes might not be woven yet. */
@@ -105,7 +106,9 @@ public final class KafkaOperations implements BridgeOperations {
         on(map, Request.MoveFence.class, controller::moveFence);
         on(map, Request.AdvanceFence.class, controller::advanceFence);
         on(map, Request.PutHold.class, new HoldRecords(events, settings.topics(), settings.moves())::put);
-        on(map, Request.PutRpoLimit.class, new RpoRecords(events, settings.topics())::put);
+        RpoRecords rpo = new RpoRecords(events, settings.topics());
+        on(map, Request.PutRpoLimit.class, rpo::put);
+        on(map, Request.PutRpoTimes.class, rpo::putTimes);
         CleanerLimitRecords limits = new CleanerLimitRecords(events, new Pacer(settings.metadataRecordsPerSecond()));
         on(map, Request.LimitCleaner.class, limits::limit);
         on(map, Request.ReleaseCleaner.class, limits::release);

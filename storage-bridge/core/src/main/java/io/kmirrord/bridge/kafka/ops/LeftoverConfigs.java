@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.rpo.ConfirmedTimes;
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.Fence;
 import java.time.Duration;
@@ -17,8 +18,12 @@ import org.apache.kafka.common.Uuid;
 /** Tracks for how long the configs of deleted topics have been unchanged. Confined to one thread; time is an argument. */
 final class LeftoverConfigs {
     /** Known replicas and cleaner limits are removed with their topic, by {@link ReplicaKeeper}. */
-    private static final List<String> PREFIXES =
-            List.of(Fence.CONFIG_PREFIX, UsedEpochs.CONFIG_PREFIX, Hold.CONFIG_PREFIX, Limit.CONFIG_PREFIX);
+    private static final List<String> PREFIXES = List.of(
+            Fence.CONFIG_PREFIX,
+            UsedEpochs.CONFIG_PREFIX,
+            Hold.CONFIG_PREFIX,
+            Limit.CONFIG_PREFIX,
+            ConfirmedTimes.CONFIG_PREFIX);
 
     private static final Pattern TOPIC_ID = Pattern.compile("[A-Za-z0-9_-]{22}");
 

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.ControllerMembers;
+import io.kmirrord.bridge.rpo.ConfirmedTimes;
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -11,15 +12,18 @@ import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIds;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.controller.QuorumController;
+import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
 
-/** PUT_RPO_LIMIT, at the active controller. Thread-safe. */
+/** PUT_RPO_LIMIT and PUT_RPO_TIMES, at the active controller. Thread-safe. */
 record RpoRecords(ControllerEvents events, AllowedTopics allowed) {
     Response.Written put(Request.PutRpoLimit request) throws BridgeException {
         Limit limit = parse(request);
@@ -32,10 +36,66 @@ record RpoRecords(ControllerEvents events, AllowedTopics allowed) {
                 if (!request.limit().equals(stored)) {
                     check(controller, topicId, stored, limit);
                     records.add(FenceRecords.config(key(topicId), request.limit()));
+                    if (!limit.isEnforced()) {
+                        records.addAll(withoutTimes(members, controller, topicId));
+                    }
                 }
             }
             return records;
         }));
+    }
+
+    Response.Written putTimes(Request.PutRpoTimes request) throws BridgeException {
+        return new Response.Written(events.write("PutRpoTimes", (controller, version) -> {
+            FenceRecords.checkResourceIsFree(events.members(), controller);
+            return request.topics().stream()
+                    .flatMap(topic -> times(controller, request.wallMs(), topic).stream())
+                    .toList();
+        }));
+    }
+
+    private List<ApiMessageAndVersion> times(QuorumController controller, long wallMs, Request.ConfirmedTopic report) {
+        ControllerMembers members = events.members();
+        UUID id = report.topicId();
+        ControllerMembers.TopicState topic = members.topic(controller, TopicRules.uuid(id));
+        String stored = FenceRecords.value(members, controller, key(id));
+        if (topic == null || stored == null) {
+            return List.of();
+        }
+        Limit limit = Limit.stored(stored);
+        Set<Integer> partitions = new HashSet<>();
+        report.leaderEpochs().forEach((partition, epoch) -> {
+            // A deposed leader does not know what its successor has accepted.
+            PartitionRegistration current = members.partition(controller, TopicRules.uuid(id), partition);
+            if (current != null && current.leaderEpoch == epoch) {
+                partitions.add(partition);
+            }
+        });
+        if (partitions.isEmpty() || limit.attempt() != report.attempt() || limit.step() == Limit.Step.RELEASED) {
+            return List.of();
+        }
+        ConfirmedTimes times = ConfirmedTimes.stored(FenceRecords.value(members, controller, timesKey(id)))
+                .with(new ConfirmedTimes.Entry(new ConfirmedTimes.Stamp(wallMs, report.ageMs()), partitions));
+        ApiMessageAndVersion record = FenceRecords.config(timesKey(id), times.toText());
+        return limit.isPending()
+                        && IntStream.range(0, topic.partitions())
+                                .allMatch(one -> times.of(one).isPresent())
+                ? List.of(
+                        record,
+                        FenceRecords.config(
+                                key(id), limit.at(Limit.Step.ENFORCED).toText()))
+                : List.of(record);
+    }
+
+    private static List<ApiMessageAndVersion> withoutTimes(
+            ControllerMembers members, QuorumController controller, UUID topicId) {
+        return FenceRecords.value(members, controller, timesKey(topicId)) == null
+                ? List.of()
+                : List.of(FenceRecords.config(timesKey(topicId), null));
+    }
+
+    private static String timesKey(UUID topicId) {
+        return ConfirmedTimes.CONFIG_PREFIX + TopicIds.toText(topicId);
     }
 
     private static Limit parse(Request.PutRpoLimit request) throws BridgeException {
@@ -86,14 +146,15 @@ record RpoRecords(ControllerEvents events, AllowedTopics allowed) {
         }
     }
 
-    /** Returns the record that ends a topic's limit. It is written with a new fence, which keeps the topic closed from then on. */
+    /** Returns the records that end a topic's limit. They are written with a new fence, which keeps the topic closed from then on. */
     static List<ApiMessageAndVersion> ended(ControllerMembers members, QuorumController controller, UUID topicId) {
         String stored = FenceRecords.value(members, controller, key(topicId));
-        return stored == null
-                ? List.of()
-                : List.of(FenceRecords.config(
-                        key(topicId),
-                        Limit.stored(stored).at(Limit.Step.RELEASED).toText()));
+        List<ApiMessageAndVersion> records = new ArrayList<>(withoutTimes(members, controller, topicId));
+        if (stored != null) {
+            records.add(FenceRecords.config(
+                    key(topicId), Limit.stored(stored).at(Limit.Step.RELEASED).toText()));
+        }
+        return records;
     }
 
     private static String key(UUID topicId) {

@@ -2,9 +2,12 @@
 package io.kmirrord.bridge.kafka.rpo;
 
 import io.kmirrord.bridge.rpo.Exposure;
+import io.kmirrord.bridge.rpo.Limit;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each confirmation samples the log end. The newest sample that the destination has reached is the base. Every record that
  * the destination lacks was appended after the base was sampled, and writes are admitted for one limit from that time. A new
- * leader has no base, because it does not know when its predecessor accepted the records of its log.
+ * leader has no base; until it has one, it counts from the time that it inherited, if any.
  *
  * <p>Times are milliseconds of a monotonic clock.
  */
@@ -26,13 +29,21 @@ final class Admission {
 
     private final int leaderEpoch;
     private final long createdMs;
+    private final OptionalLong inheritedMs;
     private final Deque<Sample> unreached = new ArrayDeque<>();
     private final ConfirmedOffset confirmed = new ConfirmedOffset();
     private volatile @Nullable Sample base;
     private volatile long transactionSeenMs = Long.MIN_VALUE;
     private volatile @Nullable Search searched;
 
-    Admission(int leaderEpoch, long nowMs) {
+    private volatile boolean released;
+    private volatile long resumedMs = Long.MIN_VALUE;
+    private volatile long ledMs = Long.MIN_VALUE;
+    private volatile long recordedMs = Long.MIN_VALUE;
+    private volatile boolean met;
+
+    Admission(int leaderEpoch, long nowMs, OptionalLong inheritedMs) {
+        this.inheritedMs = inheritedMs;
         this.leaderEpoch = leaderEpoch;
         this.createdMs = nowMs;
     }
@@ -65,9 +76,70 @@ final class Admission {
         return last.found() || transactionSeenMs != Long.MIN_VALUE;
     }
 
-    boolean admits(long nowMs, long maxMs) {
+    /** Returns the time before which the destination has every record; {@link Long#MIN_VALUE} if none is known. */
+    long confirmedMs() {
         Sample present = base;
-        return present != null && nowMs - present.atMs() < maxMs;
+        return present == null ? inheritedMs.orElse(Long.MIN_VALUE) : present.atMs();
+    }
+
+    boolean admits(long nowMs, long maxMs) {
+        return confirmedMs() > nowMs - maxMs;
+    }
+
+    /** Notes a time at which the controller still had this leader epoch. */
+    void ledAt(long atMs) {
+        ledMs = atMs;
+    }
+
+    boolean isSurelyLeader(long nowMs) {
+        return ledMs > nowMs - Limit.LEADERSHIP_MS;
+    }
+
+    boolean isReleased() {
+        return released;
+    }
+
+    /** Releases the limit if this leader itself has rejected writes for that long. No inherited time shortens the wait, on which a failover relies. */
+    synchronized void releaseIfDue(long nowMs, long maxMs, long releaseAfterMs) {
+        if (isSurelyLeader(nowMs) && nowMs - Math.max(createdMs, confirmedMs() + maxMs) >= releaseAfterMs) {
+            released = true;
+        }
+    }
+
+    /** Ends a release. The clock is read afterwards, so that a later sample includes every record of the release. */
+    synchronized void resume(LongSupplier clockMs) {
+        if (released) {
+            released = false;
+            resumedMs = clockMs.getAsLong();
+        }
+    }
+
+    /** Returns whether the destination has every record that a release admitted. */
+    synchronized boolean isPastRelease() {
+        return !released && confirmedMs() > resumedMs;
+    }
+
+    /** Sets whether the last confirmation would permit enforcing the limit. */
+    void met(boolean value) {
+        met = value;
+    }
+
+    boolean isMet() {
+        return met;
+    }
+
+    /** Returns whether this leader's own confirmed time is more than a period after the one that it last recorded. */
+    boolean hasAdvanced(long periodMs) {
+        Sample present = base;
+        return present != null && present.atMs() - periodMs > recordedMs;
+    }
+
+    boolean hasBase() {
+        return base != null;
+    }
+
+    void recorded(long confirmedMs) {
+        recordedMs = confirmedMs;
     }
 
     /**
@@ -93,10 +165,17 @@ final class Admission {
         return reached != null && reached.logEnd() <= offset;
     }
 
-    Exposure exposure(long nowMs) {
-        Sample present = base;
-        return present == null
-                ? new Exposure(-1, Math.max(0, nowMs - createdMs))
-                : new Exposure(Math.max(0, nowMs - present.atMs()), -1);
+    Exposure exposure(long nowMs, long maxMs) {
+        if (released) {
+            return Exposure.RELEASED;
+        }
+        Exposure waiting = new Exposure(-1, Math.max(0, nowMs - createdMs));
+        long sinceMs = confirmedMs();
+        if (sinceMs == Long.MIN_VALUE) {
+            return waiting;
+        }
+        Exposure aged = new Exposure(Math.max(0, nowMs - sinceMs), -1);
+        // An inherited time can be old although the mirror is healthy, which is not worth an alert at each election.
+        return base == null && aged.nears(maxMs) && !waiting.exceeds(maxMs) ? waiting : aged;
     }
 }

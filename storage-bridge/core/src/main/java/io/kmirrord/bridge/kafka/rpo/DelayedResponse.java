@@ -95,9 +95,11 @@ public final class DelayedResponse {
     }
 
     private static CompletableFuture<Boolean> confirmation(Awaited one, long baseOffset) {
-        return baseOffset >= 0
-                        && one.leaderEpoch().getAsInt() == one.admission().leaderEpoch()
-                ? one.admission().confirmed().await(baseOffset, Limit.windowMs(0))
-                : CompletableFuture.completedFuture(false);
+        if (baseOffset < 0 || one.leaderEpoch().getAsInt() != one.admission().leaderEpoch()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return one.admission().isReleased()
+                ? CompletableFuture.completedFuture(true)
+                : one.admission().confirmed().await(baseOffset, Limit.windowMs(0));
     }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The RPO limits of the cluster, and the admission of the partitions that this broker leads. Thread-safe; one thread loads. */
 public final class RpoGate {
-    private record Limited(Limit limit, Map<Integer, Admission> partitions) {}
+    /** A lower limit would need too frequent writes to the metadata log. */
+    private static final long LOWEST_INHERITED_MS = 20_000;
+
+    record Limited(Limit limit, Map<Integer, Admission> partitions) {}
 
     /**
      * A leader's log.
@@ -43,12 +47,23 @@ public final class RpoGate {
             BooleanSupplier hadTransactions) {}
 
     private final LongSupplier clockMs;
+    private final InheritedTimes times;
     private volatile Map<Uuid, Limited> topics = Map.of();
     private volatile long highestAttempt;
 
     /** Creates a gate without limits. The clock must be monotonic. */
     public RpoGate(LongSupplier clockMs) {
+        this(clockMs, System::currentTimeMillis);
+    }
+
+    RpoGate(LongSupplier clockMs, LongSupplier wallMs) {
         this.clockMs = clockMs;
+        this.times = new InheritedTimes(clockMs, wallMs);
+    }
+
+    /** Takes the timestamp of the newest record of the metadata log, before the configs of the same image. */
+    public void controllerAt(long timestampMs) {
+        times.controllerAt(timestampMs);
     }
 
     /**
@@ -89,6 +104,7 @@ public final class RpoGate {
         highestAttempt =
                 parsed.values().stream().mapToLong(Limit::attempt).max().orElse(0);
         Map<Uuid, Limited> previous = topics;
+        times.load(configs, next.keySet());
         topics = next;
         // Never a success: the limit also ends with the fence of a failback, which truncates those records.
         previous.forEach((topicId, topic) -> {
@@ -124,10 +140,9 @@ public final class RpoGate {
             return null;
         }
         Limit limit = topic.limit();
-        Admission admission = topic.partitions().get(partition.partition());
-        if (admission != null
-                && admission.leaderEpoch() == leaderEpoch
-                && admission.admits(clockMs.getAsLong(), Limit.windowMs(limit.maxMs()))) {
+        Admission admission = admission(topicId, topic, partition.partition(), leaderEpoch);
+        if (admission.leaderEpoch() == leaderEpoch
+                && (admission.isReleased() || admission.admits(nowMs(), Limit.windowMs(limit.maxMs())))) {
             return null;
         }
         return "topic '" + partition.topic() + "' has an RPO limit of " + limit.maxMs() / 1_000 + " s, and mirror '"
@@ -144,7 +159,7 @@ public final class RpoGate {
         if (!limit.principals().contains(principal)) {
             return Standing.of(Status.WRONG_PRINCIPAL);
         }
-        Admission admission = admission(topic, position.partition(), log.leaderEpoch());
+        Admission admission = admission(id(position.topicId()), topic, position.partition(), log.leaderEpoch());
         if (admission.leaderEpoch() != log.leaderEpoch()) {
             return Standing.of(Status.NOT_LEADER);
         }
@@ -159,19 +174,31 @@ public final class RpoGate {
                     && (limit.maxMs() > 0 || admission.isFreeOfTransactions(windowMs));
             admission.confirmed().raise(position.offset());
         }
+        boolean caughtUp = confirmed && admission.admits(nowMs(), Limit.windowMs(limit.maxMs()) / 2);
+        if (caughtUp) {
+            admission.resume(clockMs);
+        }
+        boolean transactional = limit.maxMs() == 0
+                && !limit.isEnforced()
+                && admission.hasTransactionalProducer(limit.attempt(), log.hadTransactions());
+        admission.met(caughtUp && !transactional);
+        // A deposed leader must not vouch for its successor, which may be about to release the limit.
+        boolean vouches =
+                admission.isPastRelease() && (limit.terms().releaseAfterMs() == 0 || admission.isSurelyLeader(nowMs()));
         return new Standing(
-                confirmed ? Status.CONFIRMED : Status.UNCONFIRMED,
+                confirmed && vouches ? Status.CONFIRMED : Status.UNCONFIRMED,
                 limit.attempt(),
                 limit.isEnforced(),
-                limit.maxMs() == 0
-                        && !limit.isEnforced()
-                        && admission.hasTransactionalProducer(limit.attempt(), log.hadTransactions()),
-                admission.exposure(nowMs()));
+                transactional,
+                admission.exposure(nowMs(), limit.maxMs()));
     }
 
     Exposure exposure(Uuid topicId, int partition, int leaderEpoch) {
-        Admission admission = admission(topicId, partition, leaderEpoch);
-        return admission == null ? Exposure.NONE : admission.exposure(nowMs());
+        Limited topic = topics.get(topicId);
+        return topic == null
+                ? Exposure.NONE
+                : admission(topicId, topic, partition, leaderEpoch)
+                        .exposure(nowMs(), topic.limit().maxMs());
     }
 
     /** Fails the responses that wait under an earlier leader epoch of a partition. */
@@ -182,24 +209,60 @@ public final class RpoGate {
     @Nullable
     Admission admission(Uuid topicId, int partition, int leaderEpoch) {
         Limited topic = topics.get(topicId);
-        return topic == null ? null : admission(topic, partition, leaderEpoch);
+        return topic == null ? null : admission(topicId, topic, partition, leaderEpoch);
     }
 
-    private Admission admission(Limited topic, int partition, int leaderEpoch) {
+    /** Returns the admission of the newest leader epoch, after starting or ending its automatic release. */
+    private Admission admission(Uuid topicId, Limited topic, int partition, int leaderEpoch) {
+        Admission admission = newest(topicId, topic, partition, leaderEpoch);
+        Limit limit = topic.limit();
+        long windowMs = Limit.windowMs(limit.maxMs());
+        if (!limit.isEnforced() || limit.terms().releaseAfterMs() == 0) {
+            if (admission.isReleased()) {
+                admission.resume(clockMs);
+            }
+        } else if (!admission.isReleased()
+                && !admission.admits(nowMs(), windowMs)
+                && (admission.hasBase() || times.has(topicId, partition))) {
+            // Not a partition that was never confirmed: a failover cannot ask about one that the destination lacks.
+            admission.releaseIfDue(nowMs(), windowMs, limit.terms().releaseAfterMs());
+        }
+        return admission;
+    }
+
+    private Admission newest(Uuid topicId, Limited topic, int partition, int leaderEpoch) {
         Admission before = topic.partitions().get(partition);
-        if (before != null && before.leaderEpoch() < leaderEpoch) {
+        if (before != null && before.leaderEpoch() >= leaderEpoch) {
+            return before;
+        }
+        OptionalLong inheritedMs = inherits(topic.limit())
+                ? times.of(topicId, partition, topic.limit().maxMs())
+                : OptionalLong.empty();
+        if (before != null) {
             before.confirmed().abandon();
         }
         return topic.partitions()
                 .compute(
                         partition,
                         (key, present) -> present == null || present.leaderEpoch() < leaderEpoch
-                                ? new Admission(leaderEpoch, nowMs())
+                                ? new Admission(leaderEpoch, nowMs(), inheritedMs)
                                 : present);
     }
 
     void forEach(BiConsumer<Uuid, Limit> action) {
         topics.forEach((topicId, topic) -> action.accept(topicId, topic.limit()));
+    }
+
+    static boolean inherits(Limit limit) {
+        return limit.terms().inherited() && limit.maxMs() >= LOWEST_INHERITED_MS;
+    }
+
+    Map<Uuid, Limited> topics() {
+        return topics;
+    }
+
+    InheritedTimes times() {
+        return times;
     }
 
     long highestAttempt() {
