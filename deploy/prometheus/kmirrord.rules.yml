@@ -62,6 +62,24 @@ groups:
             The source of mirror {{ $labels.mirror }} rejects writes because of an RPO limit. mirrorctl list names the topics
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordrpoexceeded
 
+      - alert: KmirrordRpoReleased
+        expr: max by (cluster, mirror) (kmirrord_findings{code="RPO_RELEASED"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The source of mirror {{ $labels.mirror }} has released an RPO limit automatically: restore replication, or run mirrorctl failback after a failover
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordrporeleased
+
+      - alert: KmirrordRpoOrphaned
+        expr: max by (cluster, mirror) (kmirrord_findings{code="RPO_ORPHANED"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The source of mirror {{ $labels.mirror }} enforces an RPO limit that is not being confirmed. mirrorctl describe prints the command that ends it
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordrpoorphaned
+
       - alert: KmirrordRpoNotInForce
         expr: max by (cluster, mirror) (kmirrord_findings{code="RPO_NOT_IN_FORCE"}) > 0
         for: 5m

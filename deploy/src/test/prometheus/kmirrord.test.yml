@@ -165,6 +165,36 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordRpoExceeded",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
+  - name: KmirrordRpoReleased
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="RPO_RELEASED",reason="ON_SOURCE",mirror="west",instance="e1:9464"}'
+        values: '_ _ 1x10'
+    promql_expr_test:
+      - eval_time: 1m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 2m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordRpoReleased",alertstate="firing",mirror="west",severity="critical"}'
+            value: 1
+
+  - name: KmirrordRpoOrphaned
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="RPO_ORPHANED",reason="UNCONFIRMED",mirror="west",instance="e1:9464"}'
+        values: '_ _ 1x10'
+    promql_expr_test:
+      - eval_time: 1m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 2m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordRpoOrphaned",alertstate="firing",mirror="west",severity="critical"}'
+            value: 1
+
   - name: KmirrordRpoNotInForce
     interval: 1m
     input_series:

@@ -42,6 +42,7 @@ import io.kmirrord.statemachine.settings.AllowedAddresses;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.RpoRules;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateWriter;
@@ -265,7 +266,7 @@ final class Coordination implements AutoCloseable {
 
     private static Map<String, Map<String, RecordValue.SyncReport>> reports(StateView view, Set<String> mirrors) {
         Map<String, Map<String, RecordValue.SyncReport>> reports = new HashMap<>();
-        mirrors.forEach(mirror -> reports.put(mirror, MirrorReports.of(view, mirror)));
+        mirrors.forEach(mirror -> reports.put(mirror, MirrorReports.of(view, mirror, RpoRules.wanted(view, mirror))));
         return reports;
     }
 

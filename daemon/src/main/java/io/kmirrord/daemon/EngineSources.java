@@ -8,6 +8,7 @@ import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;
+import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
@@ -57,6 +58,15 @@ final class EngineSources implements SourceAccess {
     public CompletableFuture<SourcePosition> position(PartitionId partition, String topic) {
         Engine present = engine;
         return present == null ? notYet() : present.position(partition, topic);
+    }
+
+    @Override
+    public CompletableFuture<Map<String, String>> unconfirmedLimits(String mirror) {
+        Engine present = engine;
+        return present == null
+                ? notYet()
+                : present.sourceState(mirror, (view, clusterId) -> RpoEvidence.unconfirmed(view))
+                        .thenApply(found -> found.orElse(Map.of()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kmirrord.daemon.config.ConfigFile;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.partition.EffectObserver;
 import io.kmirrord.daemon.rescue.LocalFailover;
+import io.kmirrord.daemon.rescue.LocalRelease;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.io.IOException;
@@ -28,6 +29,7 @@ public final class Main {
     private static final String HELP = """
             Usage: kmirrord FILE
                    kmirrord --failover MIRROR [--topics PATTERNS] [--offset-gap N] [--yes] FILE
+                   kmirrord --release-rpo MIRROR [--topics PATTERNS] [--yes] FILE
                    kmirrord --help | --version
 
             Runs the mirroring daemon for the Kafka broker on this host until it receives SIGTERM.
@@ -37,10 +39,12 @@ public final class Main {
                               bridge.socket are required; see example.properties.
               --failover      Fail over without the state topic: make the mirror's partitions that
                               this broker leads writable, and exit. Run it on every broker host.
+              --release-rpo   On any broker host of a source, release the mirror's RPO limits without
+                              the state topic, and exit. The destination is not told.
               --topics        Comma-separated topic names or RE2 patterns; default all.
               --offset-gap    Offsets to leave unused in each partition; default 0. This command
                               cannot read the mirror's failover.offset.gap.
-              --yes           Confirm the failover. Without it, fenced partitions are only listed.
+              --yes           Confirm the change. Without it, what would change is only listed.
               -h, --help      Print this help and exit.
               -V, --version   Print the version and the commit, and exit.
 
@@ -54,8 +58,9 @@ public final class Main {
               1   Fatal error, such as a second daemon for the same broker.
               2   Invalid arguments or settings.
               3   --failover: the broker has no replica of the mirror, or its bridge is not linked.
-              5   --failover: the storage bridge is unreachable.
-              7   --failover: some partitions are still fenced.
+                  --release-rpo: the cluster has no such limit.
+              5   The storage bridge is unreachable.
+              7   --failover: some partitions are still fenced. --release-rpo: a limit remains.
             """;
 
     private Main() {}
@@ -68,16 +73,18 @@ public final class Main {
             System.out.println("kmirrord " + Version.BUILD.version());
             System.out.println("Java " + Runtime.version());
             System.out.println("commit " + Version.BUILD.commit());
-        } else if (arguments.contains(LocalFailover.OPTION)) {
-            System.exit(failOver(arguments));
+        } else if (arguments.contains(LocalFailover.OPTION) || arguments.contains(LocalRelease.OPTION)) {
+            System.exit(rescue(arguments));
         } else {
             run(args, EffectObserver.NONE);
         }
     }
 
-    private static int failOver(List<String> arguments) {
+    private static int rescue(List<String> arguments) {
         try {
-            return LocalFailover.run(arguments, System.out);
+            return arguments.contains(LocalRelease.OPTION)
+                    ? LocalRelease.run(arguments, System.out)
+                    : LocalFailover.run(arguments, System.out);
         } catch (SettingsException e) {
             report(e.problems(), System.err);
             return USAGE;
@@ -131,7 +138,7 @@ public final class Main {
             throw new SettingsException(
                     List.of(
                             "Unknown option '" + args[0]
-                                    + "'; accepted: --help, --version, --failover, or the path of a properties file. Run `kmirrord --help`."));
+                                    + "'; accepted: --help, --version, --failover, --release-rpo, or the path of a properties file. Run `kmirrord --help`."));
         }
         return new ConfigFile(Path.of(args[0]), System.getenv());
     }

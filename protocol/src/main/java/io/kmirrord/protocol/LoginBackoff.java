@@ -34,7 +34,11 @@ public final class LoginBackoff {
     /** Credentials that were accepted within this time may be used by many connections at once. */
     private static final long TRUSTED_NANOS = Duration.ofSeconds(10).toNanos();
 
-    private record Refusal(WireException error, int inARow, long untilNanos) {}
+    private record Refusal(WireException error, int inARow, long untilNanos) {
+        Refusal endingBy(long latestNanos) {
+            return untilNanos - latestNanos > 0 ? new Refusal(error, inARow, latestNanos) : this;
+        }
+    }
 
     private final LongSupplier nanos;
     private final RandomGenerator random;
@@ -94,6 +98,13 @@ public final class LoginBackoff {
         refusing.clear();
         everywhere = null;
         acceptedNanos = nanos.getAsLong();
+    }
+
+    /** Ends the present waits within a time. Logins still go one at a time, and the next refusal has its full wait. */
+    public synchronized void shorten(Duration longest) {
+        long latestNanos = nanos.getAsLong() + longest.toNanos();
+        peers.replaceAll((peer, refusal) -> refusal.endingBy(latestNanos));
+        everywhere = everywhere == null ? null : everywhere.endingBy(latestNanos);
     }
 
     /** Lets everybody try at once: what was refused has been changed. */

@@ -50,7 +50,7 @@ public record WireConfig(
     }
 
     /**
-     * PLAINTEXT with the defaults: connect 10 s, request 30 s, API 60 s, back-off 100 ms to 10 s, idle 9 min, frames to
+     * PLAINTEXT with the defaults: connect 10 s, request 30 s, API 60 s, back-off 100 ms to 3 s, idle 9 min, frames to
      * 256 MiB.
      */
     public static WireConfig of(List<Endpoint> bootstrap, String clientId, RandomGenerator random) {
@@ -61,7 +61,7 @@ public record WireConfig(
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(60),
-                new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10)),
+                new Backoff(Duration.ofMillis(100), Duration.ofSeconds(3)),
                 Duration.ofMinutes(9),
                 256 << 20,
                 ChannelSecurity.plaintext(),

@@ -168,4 +168,18 @@ final class LoginBackoffTest {
         });
         assertThat(tried).hasValue(1);
     }
+
+    @Test
+    void aShortenedWaitStillSpacesOutTheLogins() {
+        for (int i = 0; i < 5; i++) {
+            backoff.refused(peer(1), credentials);
+            backoff.refused(peer(2), credentials);
+            backoff.shorten(Duration.ofSeconds(5));
+            pass(Duration.ofSeconds(2));
+            backoff.shorten(Duration.ofSeconds(5));
+            assertThat(waits(1)).isEqualTo(Duration.ofSeconds(3));
+        }
+        backoff.refused(peer(1), credentials);
+        assertThat(waits(1)).isGreaterThan(Duration.ofMinutes(3));
+    }
 }

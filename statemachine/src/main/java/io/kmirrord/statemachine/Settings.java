@@ -68,6 +68,20 @@ public record Settings(
         return history == History.FOLLOWED ? this : with(shrinkDelayMs, History.OWN_RETENTION);
     }
 
+    /** Returns the settings of a topic whose failures are retried within a time. */
+    public Settings retryingWithin(long longestMs) {
+        return new Settings(
+                limits,
+                retry.within(longestMs),
+                supportUncleanElection,
+                onGap,
+                onLongPause,
+                compacted,
+                shrinkDelayMs,
+                consistentWindowMs,
+                history);
+    }
+
     private Settings with(long delayMs, History kept) {
         return new Settings(
                 limits,

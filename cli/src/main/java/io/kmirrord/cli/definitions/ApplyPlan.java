@@ -8,10 +8,12 @@ import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,33 @@ public record ApplyPlan(MirrorDefinition wanted) {
      * @throws io.kmirrord.cli.io.CliException BAD_SETTINGS, if those of the file do not go with what the mirror has
      */
     public Plan decide(StateView view, Stamp stamp) {
+        Plan plan = ofDefinition(view, stamp);
+        String mirror = wanted.mirror();
+        RpoPolicy present = RpoPolicy.of(view, mirror);
+        RpoPolicy policy = wanted.rpo();
+        if (policy == null || policy.equals(present)) {
+            return plan;
+        }
+        boolean alone = plan.steps().isEmpty();
+        return new Plan(
+                append(
+                        plan.steps(),
+                        "set the RPO policy: " + RpoPolicies.text(present) + " -> " + RpoPolicies.text(policy)),
+                append(
+                        alone ? List.of(stamp.operation(mirror, "config", List.of())) : plan.records(),
+                        policy.record(mirror)),
+                plan.goals(),
+                append(
+                        alone ? List.of() : plan.notes(),
+                        "the source's limits are unchanged: `mirrorctl rpo set " + mirror
+                                + "` enforces the policy, and `mirrorctl rpo release " + mirror + "` ends limits"));
+    }
+
+    private static <T> List<T> append(List<T> list, T last) {
+        return Stream.concat(list.stream(), Stream.of(last)).toList();
+    }
+
+    private Plan ofDefinition(StateView view, Stamp stamp) {
         var mirror = wanted.mirror();
         return view.mirror(mirror)
                 .map(present -> changes(present).decide(view, stamp))

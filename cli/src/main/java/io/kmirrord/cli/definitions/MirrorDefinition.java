@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.definitions;
 
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.Spelling;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoPolicy;
+import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,14 +25,32 @@ public record MirrorDefinition(
         String source,
         @Nullable List<String> topics,
         @Nullable List<String> exclude,
-        @Nullable Map<String, String> settings) {
+        @Nullable Map<String, String> settings,
+        @Nullable RpoPolicy rpo) {
+    /** Creates a definition that leaves the RPO policy as it is. */
+    public MirrorDefinition(
+            String mirror,
+            String source,
+            @Nullable List<String> topics,
+            @Nullable List<String> exclude,
+            @Nullable Map<String, String> settings) {
+        this(mirror, source, topics, exclude, settings, null);
+    }
 
-    /** Returns the definition of a mirror that there is. */
-    public static MirrorDefinition of(String mirror, RecordValue.Mirror present) {
+    /** Returns the definition of an existing mirror, on the view's thread. */
+    public static MirrorDefinition of(StateView view, String mirror) {
+        RecordValue.Mirror present = MirrorSnapshot.definition(view, mirror);
+        RpoPolicy rpo = RpoPolicy.of(view, mirror);
         var source = SourceSettings.name(present.config());
         var settings = new TreeMap<>(present.config());
         settings.remove(SourceSettings.keyOf(source), source);
-        return new MirrorDefinition(mirror, source, present.includes(), present.excludes(), settings);
+        return new MirrorDefinition(
+                mirror,
+                source,
+                present.includes(),
+                present.excludes(),
+                settings,
+                rpo.rules().isEmpty() ? null : rpo);
     }
 
     /**

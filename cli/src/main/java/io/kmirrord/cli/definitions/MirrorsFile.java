@@ -9,11 +9,13 @@ import io.kmirrord.cli.plan.SettingsCheck;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Nearest;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -26,8 +28,11 @@ public final class MirrorsFile {
     static final String TOPICS = "topics";
     static final String EXCLUDE = "exclude";
     static final String SETTINGS = "settings";
+    static final String RPO = "rpo";
+    static final String MAX = "max";
+    static final String RELEASE_AFTER = "release-after";
 
-    private static final List<String> KEYS = List.of(SOURCE, TOPICS, EXCLUDE, SETTINGS);
+    private static final List<String> KEYS = List.of(SOURCE, TOPICS, EXCLUDE, SETTINGS, RPO);
     private static final String PATTERNS = "a list of topic names and RE2 patterns of whole names, [] for none";
     /** Stands for a source that is missing, so that the other settings can be checked. */
     private static final String ANY_SOURCE = "missing:1";
@@ -94,7 +99,8 @@ public final class MirrorsFile {
                 node.kind() == Kind.MAP ? source(node, fields.get(SOURCE)) : ANY_SOURCE,
                 patterns(fields.get(TOPICS), name, reserved),
                 patterns(fields.get(EXCLUDE), name, Set.of()),
-                settings(fields.get(SETTINGS), name));
+                settings(fields.get(SETTINGS), name),
+                policy(fields.get(RPO), name));
         for (var problem : SettingsCheck.problems(definition.config(Map.of()))) {
             problem(nearest(problem, fields, node), "mirror " + name + ": " + problem);
         }
@@ -139,6 +145,46 @@ public final class MirrorsFile {
             }
         });
         return settings;
+    }
+
+    private @Nullable RpoPolicy policy(@Nullable YamlNode node, String mirror) {
+        if (node == null) {
+            return null;
+        }
+        String what = "'" + RPO + "' of " + mirror;
+        if (node.kind() != Kind.LIST) {
+            problem(node, what + " is " + form(node) + "; accepted: a list of rules, [] for none");
+            return null;
+        }
+        return new RpoPolicy(node.children().stream()
+                .flatMap(item -> rule(item, "an entry of " + what).stream())
+                .toList());
+    }
+
+    private Optional<RpoPolicy.Rule> rule(YamlNode node, String what) {
+        Map<String, String> values = new TreeMap<>();
+        fields(node, what, List.of(TOPICS, MAX, RELEASE_AFTER))
+                .forEach((key, value) -> values.put(key, text(value, "'" + key + "' of " + what, "one value")));
+        String pattern = values.get(TOPICS);
+        String max = values.get(MAX);
+        if (pattern == null || max == null || pattern.contains(",")) {
+            problem(
+                    node,
+                    what + " needs '" + TOPICS + "', one name or pattern, and '" + MAX + "', a duration or "
+                            + RpoPolicies.NONE);
+            return Optional.empty();
+        }
+        try {
+            Patterns.withoutReserved(Patterns.parse(List.of(pattern)), reserved);
+            return Optional.of(
+                    max.equals(RpoPolicies.NONE)
+                            ? RpoPolicy.Rule.exempting(pattern)
+                            : RpoPolicies.rule(max, Optional.ofNullable(values.get(RELEASE_AFTER)))
+                                    .withPattern(pattern));
+        } catch (CliException e) {
+            problem(node, e.detail());
+            return Optional.empty();
+        }
     }
 
     private @Nullable List<String> patterns(@Nullable YamlNode node, String mirror, Set<String> never) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator.Feature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +42,27 @@ public final class MirrorsYaml {
             put(values, MirrorsFile.TOPICS, mirror.topics());
             put(values, MirrorsFile.EXCLUDE, mirror.exclude());
             put(values, MirrorsFile.SETTINGS, mirror.settings());
+            RpoPolicy rpo = mirror.rpo();
+            put(
+                    values,
+                    MirrorsFile.RPO,
+                    rpo == null
+                            ? null
+                            : rpo.rules().stream().map(MirrorsYaml::rule).toList());
             fields.put(mirror.mirror(), values);
         }
         return Map.of(MirrorsFile.MIRRORS, fields);
+    }
+
+    private static Map<String, Object> rule(RpoPolicy.Rule rule) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        values.put(MirrorsFile.TOPICS, rule.pattern());
+        values.put(MirrorsFile.MAX, RpoPolicies.text(rule.maxMs()));
+        put(
+                values,
+                MirrorsFile.RELEASE_AFTER,
+                rule.releaseAfterMs() > 0 ? RpoPolicies.text(rule.releaseAfterMs()) : null);
+        return values;
     }
 
     private static void put(Map<String, Object> values, String key, @Nullable Object value) {

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.settings.Nearest;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.RpoRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +70,7 @@ public record MirrorSnapshot(
                 view.revision(mirror),
                 view.topics(mirror),
                 Map.copyOf(found),
-                MirrorReports.of(view, mirror),
+                MirrorReports.of(view, mirror, RpoRules.wanted(view, mirror)),
                 view.verifications(mirror),
                 view.drilled(mirror))));
         facts.sort(java.util.Comparator.comparing(MirrorSnapshot::mirror));

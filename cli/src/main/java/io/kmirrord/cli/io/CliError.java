@@ -69,6 +69,10 @@ public enum CliError {
 
     BAD_CLIENTS(1019, "cannot move the clients of %s: %s", "correct --move-listener or --move-principal, then retry"),
     BAD_RPO(1020, "cannot enforce an RPO limit of '%s'; accepted: 0, or whole seconds from 5s to 24h", "correct --max"),
+    BAD_RELEASE(
+            1024,
+            "cannot release an RPO limit after '%s'; accepted: whole seconds from 10s to 24h",
+            "correct --release-after"),
     BAD_OFFSET_GAP(
             1030,
             "invalid %s %s",

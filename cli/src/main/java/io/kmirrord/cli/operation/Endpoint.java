@@ -3,6 +3,7 @@ package io.kmirrord.cli.operation;
 
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statetopic.StateTopicConfig;
+import java.util.List;
 import java.util.Optional;
 
 /** How to connect to a cluster. The methods throw a {@code CliException} if its definition cannot be used. */
@@ -17,4 +18,7 @@ public interface Endpoint {
 
     /** Returns another named cluster. */
     Endpoint peer(String name);
+
+    /** Returns the names of the other named clusters. */
+    List<String> peers();
 }

@@ -38,6 +38,11 @@ public record Invocation(
     /** More than clocks of hosts differ by: beyond it a heartbeat is of a host without a clock. */
     private static final long CLOCKS_MS = 3_600_000;
 
+    /** Returns the same context for another mirror. */
+    public Invocation about(String other) {
+        return new Invocation(other, cluster, destinations, clock, stamps, notes, interactive);
+    }
+
     public Stamp stamp() {
         return stamps.get();
     }

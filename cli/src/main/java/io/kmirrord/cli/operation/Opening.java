@@ -196,6 +196,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                     .map(PartitionResult::topic)
                     .collect(Collectors.toCollection(HashSet::new));
             report.findings().forEach(one -> incomplete.addAll(one.topicsLackingRecords()));
+            incomplete.addAll(new RpoReleases(check.call(), check.destination(), before).doubted(report.partitions()));
             bounds = check.destination().read(view -> RpoEffects.bounds(view, check.mirror(), topics, incomplete));
             shown.putAll(bounds);
             shown.put(StopDetails.LOSS, Figure.of(stopped.loss()).text());

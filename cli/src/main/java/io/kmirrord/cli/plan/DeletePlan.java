@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
@@ -77,6 +78,8 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
                         new StateRecord(new RecordKey.Verification(id.mirror(), id.topicId(), id.partition()), null)));
         Set<String> limited = view.rpoLimits(mirror).keySet();
         limited.forEach(topic -> records.add(new StateRecord(new RecordKey.RpoLimit(mirror, topic), null)));
+        view.rpoProofs(mirror).keySet().forEach(key -> records.add(new StateRecord(key, null)));
+        view.get(new RecordKey.RpoPolicy(mirror)).ifPresent(policy -> records.add(RpoPolicy.NONE.record(mirror)));
         return new Plan(
                 List.of("delete mirror " + mirror),
                 records,

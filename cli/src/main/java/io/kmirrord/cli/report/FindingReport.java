@@ -55,7 +55,8 @@ record FindingReport(
                         ? "the source is unreachable for the listed partitions"
                         : "no response from the source since " + mirror.sourceAwaySince();
             case SWITCHOVER_UNFINISHED -> "unfinished switchover of " + Plural.of(finding.count(), "topic");
-            case RPO_EXCEEDED, RPO_AT_RISK, RPO_NOT_IN_FORCE -> RpoLimitsReport.text(finding);
+            case RPO_EXCEEDED, RPO_RELEASED, RPO_ORPHANED, RPO_AT_RISK, RPO_NOT_IN_FORCE ->
+                RpoLimitsReport.text(finding);
             case PARTITION_FAILED -> partitions + " FAILED";
             case TOPIC_MISSING ->
                 Plural.of(finding.count(), "topic") + " not replicated, or only in part"

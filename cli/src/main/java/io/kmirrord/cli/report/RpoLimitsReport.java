@@ -18,9 +18,13 @@ import java.util.stream.Collectors;
  *
  * @param limits of the running topics of its mirrors
  * @param onSource findings about the limits that it enforces, whose mirrors are on other clusters
+ * @param enforced those limits, whether or not they have a finding
  */
-public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource) {
-    record Row(String mirror, String topic, long maxMs, boolean inForce) {}
+public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource, List<Enforced> enforced) {
+    record Row(String mirror, String topic, long maxMs, boolean inForce, long releaseAfterMs) {}
+
+    record Enforced(
+            String mirror, String destination, long maxMs, long releaseAfterMs, int count, List<String> topics) {}
 
     record SourceFinding(String mirror, FindingReport finding) {}
 
@@ -32,8 +36,12 @@ public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource) {
             view.rpoLimits(mirror)
                     .forEach((topic, limit) -> view.desired(mirror, topic)
                             .filter(desired -> desired.state() != Desired.STOPPED)
-                            .ifPresent(running ->
-                                    limits.add(new Row(mirror, topic, limit.maxMs(), !lapsed.containsKey(topic)))));
+                            .ifPresent(running -> limits.add(new Row(
+                                    mirror,
+                                    topic,
+                                    limit.maxMs(),
+                                    !lapsed.containsKey(topic),
+                                    limit.releaseAfterMs()))));
         }
         List<SourceFinding> onSource = new ArrayList<>();
         RpoEvidence.onSource(view, node -> true)
@@ -47,13 +55,30 @@ public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource) {
                                 one.scope(),
                                 text(one),
                                 one.code().remedy(mirror))))));
-        return new RpoLimitsReport(limits, onSource);
+        return new RpoLimitsReport(
+                limits,
+                onSource,
+                RpoEvidence.enforced(view).stream()
+                        .map(one -> new Enforced(
+                                one.mirror(),
+                                one.destination(),
+                                one.maxMs(),
+                                one.releaseAfterMs(),
+                                one.count(),
+                                one.topics()))
+                        .distinct()
+                        .toList());
     }
 
     static String text(Finding finding) {
         String names = Texts.some(finding.scope());
         return switch (finding.code()) {
             case RPO_EXCEEDED -> "the RPO limit of " + names + " is reached, at which the source rejects writes";
+            case RPO_RELEASED ->
+                "the RPO limit of " + names + " has reached its automatic release, after which the loss has no bound";
+            case RPO_ORPHANED ->
+                "the source enforces an RPO limit of " + names
+                        + " that is not being confirmed, at which it rejects writes";
             case RPO_AT_RISK -> "more than half of the RPO limit of " + names + " is used";
             default -> "the RPO limit of " + names + " is not in force (" + finding.reason() + ")";
         };
@@ -65,13 +90,22 @@ public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource) {
         limits.stream()
                 .filter(Row::inForce)
                 .collect(Collectors.groupingBy(
-                        row -> "mirror " + row.mirror() + ", " + RpoEffects.key(row.maxMs()),
+                        row -> "mirror " + row.mirror() + ", " + label(row.maxMs(), row.releaseAfterMs()),
                         TreeMap::new,
                         Collectors.mapping(Row::topic, Collectors.toList())))
                 .forEach((limit, topics) -> paragraphs.add(limit + ": " + Texts.some(topics)));
+        enforced.forEach(one -> paragraphs.add("this cluster enforces for mirror " + one.mirror() + " on cluster "
+                + one.destination() + ", " + label(one.maxMs(), one.releaseAfterMs()) + ": " + Texts.some(one.topics())
+                + (one.count() > one.topics().size() ? " (" + one.count() + " in total)" : "") + System.lineSeparator()
+                + "  to end it: fail back if the mirror was failed over; otherwise run `mirrorctl rpo release "
+                + one.mirror() + "` on that cluster or, if it is lost, with --force on this one"));
         onSource.forEach(one -> paragraphs.add(one.finding().code() + ": this cluster is the source of mirror "
                 + one.mirror() + ", and " + one.finding().text() + System.lineSeparator() + "  what to do: "
                 + one.finding().remedy()));
         return String.join(System.lineSeparator().repeat(2), paragraphs);
+    }
+
+    private static String label(long maxMs, long releaseAfterMs) {
+        return RpoEffects.key(maxMs) + (releaseAfterMs > 0 ? ", released after " + releaseAfterMs / 1_000 + " s" : "");
     }
 }

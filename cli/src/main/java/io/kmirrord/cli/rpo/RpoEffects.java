@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.rpo;
 
+import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,6 +26,7 @@ public final class RpoEffects {
     /** Key among a stop's details: the topics that have a limit, but no bound on their loss. */
     public static final String UNPROVEN = "RPO limit not proven";
 
+    private static final String UNTIL_STOP = ", until the failover";
     private static final int MOST_NAMED = 5;
 
     private RpoEffects() {}
@@ -28,6 +34,29 @@ public final class RpoEffects {
     /** Returns the key among a report's details whose value lists the topics with a limit. It is never rounded. */
     public static String key(long maxMs) {
         return "RPO limit " + maxMs / 1_000 + " s";
+    }
+
+    /** Returns the records that store limits, by topic, with or without a proof. */
+    public static List<StateRecord> records(String mirror, Map<String, RpoLimit> limits, boolean proven) {
+        return limits.entrySet().stream()
+                .map(one -> new StateRecord(
+                        new RecordKey.RpoLimit(mirror, one.getKey()),
+                        one.getValue().withProven(proven)))
+                .toList();
+    }
+
+    /** Returns the destination's record of a source's limit, without a proof. */
+    public static RpoLimit record(StateView.DesiredTopic topic, Limit limit, long discontinuities) {
+        return new RpoLimit(
+                Objects.requireNonNull(topic.topicId()),
+                topic.generation(),
+                limit.attempt(),
+                limit.maxMs(),
+                discontinuities,
+                false,
+                limit.terms().releaseAfterMs(),
+                false,
+                limit.terms().pending());
     }
 
     /**
@@ -43,10 +72,24 @@ public final class RpoEffects {
 
     /** Returns the warning for a stop of topics, if one of them has a limit. */
     public static Optional<String> closing(StateView view, String mirror, Collection<String> topics) {
-        return limited(view, mirror, topics)
+        Map<String, RpoLimit> reopening = view.rpoLimits(mirror);
+        reopening.values().removeIf(limit -> limit.releaseAfterMs() == 0);
+        Optional<String> closed = limited(
+                        view,
+                        mirror,
+                        topics.stream()
+                                .filter(topic -> !reopening.containsKey(topic))
+                                .toList())
                 .map(names -> "a source that enforces the RPO limit of " + names
                         + " rejects writes once that time has passed after the stop, until a failback. Only if the applications stay on the source, run `mirrorctl rpo release "
                         + mirror + " --force` on that cluster");
+        Optional<String> open = limited(
+                        view,
+                        mirror,
+                        topics.stream().filter(reopening::containsKey).toList())
+                .map(names -> "warning: the source does not stay closed, because the RPO limit of " + names
+                        + " has --release-after; block its clients until the failback");
+        return Stream.concat(closed.stream(), open.stream()).reduce((one, two) -> one + "; " + two);
     }
 
     /** Returns the warning for a switchover or failback of topics, if one of them had a limit. */
@@ -61,7 +104,7 @@ public final class RpoEffects {
     /**
      * Returns the details that state the bounds of a stop.
      *
-     * @param incomplete the topics with a partition that is not known to have stopped
+     * @param incomplete the topics with a partition that is not known to have stopped, or whose limit may have been released
      */
     public static Map<String, String> bounds(
             StateView view, String mirror, Set<String> topics, Set<String> incomplete) {
@@ -72,6 +115,7 @@ public final class RpoEffects {
                 String key = lapsed.containsKey(topic) || incomplete.contains(topic)
                         ? UNPROVEN
                         : key(limit.maxMs())
+                                + (limit.releaseAfterMs() > 0 ? UNTIL_STOP : "")
                                 + (isRewound(view, mirror, limit.topicId()) ? ", plus the truncation" : "");
                 details.merge(key, topic, (some, more) -> some + "," + more);
             }
@@ -92,13 +136,17 @@ public final class RpoEffects {
                 .filter(key -> !key.equals(UNPROVEN))
                 .map(
                         key -> key.startsWith(key(0))
-                                ? "under a proven RPO limit of 0, every acknowledged record was replicated"
-                                : "under a proven RPO limit, the source accepted the unreplicated records of each partition within that time; aborted transactions are additional");
+                                ? "if the source still enforced the RPO limit of 0, every acknowledged record was replicated"
+                                : "if the source still enforced the RPO limit, it accepted the unreplicated records of each partition within that time; aborted transactions are additional");
         List<String> notes = new ArrayList<>(meanings.distinct().toList());
         if (!notes.isEmpty()) {
             notes.add(
-                    "the limit does not hold after `rpo release --force`, a source leader without the storage bridge, a recreated source topic,"
-                            + " or a restore or unclean election on either cluster");
+                    "the bound does not hold after a forced release that could not tell this cluster, a source leader without the storage bridge, a recreated source topic,"
+                            + " a restore or unclean election on either cluster, or a source restart with clocks that were set back");
+        }
+        if (bounds.keySet().stream().anyMatch(key -> key.contains(UNTIL_STOP))) {
+            notes.add(
+                    "no automatic release preceded the failover; the bound excludes what the source accepts after a later one");
         }
         return notes;
     }

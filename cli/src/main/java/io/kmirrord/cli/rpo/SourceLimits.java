@@ -44,4 +44,12 @@ public record SourceLimits(long highestAttempt, List<Topic> topics) {
     public long nextAttempt(long nowMs) {
         return Math.max(nowMs, highestAttempt + 1);
     }
+
+    /** Returns the topics whose limit is enforced for the mirror on a cluster. */
+    public List<Topic> enforced(String destination) {
+        return topics.stream()
+                .filter(one ->
+                        one.limit().isEnforced() && one.limit().destination().equals(destination))
+                .toList();
+    }
 }

@@ -4,6 +4,7 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.statetopic.StateTopicConfig;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,5 +28,12 @@ record ConfiguredEndpoint(ClusterOptions options, Map<String, String> environmen
     @Override
     public Endpoint peer(String name) {
         return new ConfiguredEndpoint(ClusterOptions.of(NamedCluster.read(name, environment)), environment);
+    }
+
+    @Override
+    public List<String> peers() {
+        return NamedCluster.names(environment).stream()
+                .filter(other -> !name().equals(Optional.of(other)))
+                .toList();
     }
 }

@@ -3,7 +3,6 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.definitions.MirrorDefinition;
 import io.kmirrord.cli.definitions.MirrorsYaml;
-import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Json;
 import io.kmirrord.cli.io.OutputFormat;
@@ -15,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Prints mirror definitions as YAML for mirrorctl apply.",
-            "The output contains the source, patterns and settings of each mirror, and no secrets. To save the state of topics, use mirrorctl state export."
+            "The output contains the source, patterns, settings and RPO policy of each mirror, and no secrets. To save the state of topics, use mirrorctl state export."
         })
 final class ExportCommand extends ClusterVerb {
     @Parameters(paramLabel = "MIRROR", arity = "0..*", description = "Names of the mirrors; default all mirrors.")
@@ -27,7 +26,7 @@ final class ExportCommand extends ClusterVerb {
             var definitions = destination.readToEnd(view -> (mirrors.isEmpty() ? view.mirrors() : mirrors)
                     .stream()
                             .distinct()
-                            .map(mirror -> MirrorDefinition.of(mirror, MirrorSnapshot.definition(view, mirror)))
+                            .map(mirror -> MirrorDefinition.of(view, mirror))
                             .toList());
             if (format() == OutputFormat.JSON) {
                 context().console().result(OutputFormat.JSON, Json.of(MirrorsYaml.tree(definitions)));

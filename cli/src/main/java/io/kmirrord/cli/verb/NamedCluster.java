@@ -84,6 +84,18 @@ record NamedCluster(
                 nonBlank(own, PROGRESS_TOPIC));
     }
 
+    /** Returns the names in the file; none if it does not exist. */
+    static List<String> names(Map<String, String> environment) {
+        Path file = file(environment);
+        return Files.notExists(file)
+                ? List.of()
+                : PropertyFiles.read(file).keySet().stream()
+                        .map(key -> key.split("\\.", 2)[0])
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
     private static Path file(Map<String, String> environment) {
         return nonBlank(environment, FILE_VARIABLE)
                 .map(Path::of)

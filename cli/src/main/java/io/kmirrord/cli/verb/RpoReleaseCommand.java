@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "release",
         description = {
-            "Removes RPO limits, so that the source accepts writes whatever the lag.",
+            "Removes RPO limits and their policy, so that the source accepts writes whatever the lag.",
             "Name the mirror's destination with --cluster, or its source with --force. After a failover, a release makes the topics writable on both clusters.",
             "Prompts for confirmation; a script must pass --yes."
         })
@@ -20,7 +20,7 @@ final class RpoReleaseCommand extends RpoVerb {
     @Option(
             names = "--force",
             description =
-                    "Run on the source alone, with its topic names. Until the destination reaches the source again, a failover reports a bound that does not hold.")
+                    "Run on the source, with its topic names. The destination is told if it is a named cluster and responds; otherwise its failover can state a bound that does not hold.")
     private boolean force;
 
     @Override

@@ -16,7 +16,8 @@ abstract class RpoVerb extends MirrorVerb {
     @Option(
             names = "--peer",
             paramLabel = "NAME",
-            description = "Named cluster of the mirror's source; default the name of its source profile.")
+            description =
+                    "Named cluster of the mirror's source; default the name of its source profile. With --force, that of its destination.")
     Optional<String> peer = Optional.empty();
 
     @Option(

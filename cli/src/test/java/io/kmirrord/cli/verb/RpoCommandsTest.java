@@ -4,6 +4,7 @@ package io.kmirrord.cli.verb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.cli.definitions.RpoPolicies;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
@@ -13,15 +14,21 @@ import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoPolicy;
+import io.kmirrord.statemachine.view.RpoProof;
 import io.kmirrord.statemachine.view.RpoReport;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.RpoRules;
 import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,6 +167,73 @@ final class RpoCommandsTest {
                 .map(JsonNode::asText)
                 .containsExactly("bills");
         Golden.check("rpo-list.txt", cluster.run("list").out());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"9s", "10500ms", "25h"})
+    void anUnsupportedReleaseIsRejected(String after) {
+        VerbFixture.refused(
+                cluster,
+                cluster.run("rpo", "set", "west", "--max", "5s", "--release-after", after),
+                CliError.BAD_RELEASE,
+                after);
+    }
+
+    @Test
+    void aPolicyIsAppliedAndExportedAndItsUnlimitedTopicsAreFindings(@TempDir Path dir) throws IOException {
+        String before = cluster.run("export").out();
+        Path file = Files.writeString(
+                dir.resolve("mirrors.yaml"),
+                before + "    rpo: [{topics: .*, max: 1m, release-after: 10m}, {topics: users, max: none}]");
+        assertThat(cluster.run("apply", "-f", file.toString()).exitCode()).isZero();
+        assertThat(cluster.run("list").out()).contains("the RPO limit of orders is not in force (NOT_SET)");
+        limit(LIMIT);
+        assertThat(json("describe west").findValuesAsText("reason")).contains("OTHER_LIMIT");
+        String after = cluster.run("export").out();
+        assertThat(after).contains("max: 60s", "release-after: 600s", "max: none");
+        for (String unchanged : List.of(before, after)) {
+            assertThat(cluster.run(
+                                    "apply",
+                                    "--dry-run",
+                                    "-f",
+                                    Files.writeString(file, unchanged).toString())
+                            .exitCode())
+                    .isZero();
+        }
+        Files.writeString(file, before + "    rpo: [{topics: a, max: 1s}, {topics: b}]");
+        assertThat(cluster.run("apply", "-f", file.toString()).err()).contains("limit of '1s'", "'max'");
+    }
+
+    @Test
+    void aPolicyWithAPrefixSurvivesASwitchThereAndBack() {
+        RpoPolicy own = new RpoPolicy(
+                List.of(new RpoPolicy.Rule("west[.]pay.*", 60_000, 0), RpoPolicy.Rule.exempting("west.pay2")));
+        TopicNames names = TopicNames.of(Map.of(TopicNames.PREFIX, "west."));
+        RpoPolicy reverse =
+                RpoPolicies.reversed(own, RpoPolicy.NONE, names.reversed(), List.of("west.pay1", "west.pay2"));
+        assertThat(RpoRules.wanted(reverse, List.of("pay1", "pay2", "pay3", "other")))
+                .containsOnlyKeys("pay1", "pay3");
+        assertThat(RpoPolicies.reversed(reverse, own, names, List.of("pay1", "pay2")))
+                .isEqualTo(own);
+    }
+
+    @Test
+    void aPendingLimitNeedsEveryPartitionAndNoLateProofUndoesItsWithdrawal() {
+        RpoLimit pending = new RpoLimit(LIMIT.topicId(), Samples.GENERATION, 5, 150_000, 0, false, 0, false, true);
+        limit(pending);
+        cluster.state.seed(proof(1, 5, 0), proof(2, 4, 1));
+        assertThat(RpoEvidence.lapsed(cluster.state.view(), "west")).containsEntry("orders", "CATCHING_UP");
+        cluster.state.seed(proof(2, 5, 1));
+        assertThat(RpoEvidence.lapsed(cluster.state.view(), "west")).isEmpty();
+        limit(pending.withProven(false));
+        cluster.state.seed(proof(3, 5, 1));
+        assertThat(RpoEvidence.lapsed(cluster.state.view(), "west")).containsEntry("orders", "NOT_PROVEN");
+    }
+
+    private static StateRecord proof(int node, long attempt, int partition) {
+        return new StateRecord(
+                new RecordKey.RpoProof("west", node),
+                new RpoProof(Map.of("orders", new RpoProof.Topic(attempt, 2, List.of(partition), 0))));
     }
 
     private static StateRecord report(int node, boolean onSource, String mirror, String topic, boolean exceeded) {

@@ -113,6 +113,11 @@ public final class ControllerCalls {
         return calls.send(new Request.PutRpoLimit(limit, topicIds), Response.Written.class);
     }
 
+    /** Fails unless the local bridge and the controller's support the terms of RPO limits. Writes nothing. */
+    public CompletableFuture<Response.Written> checkRpoTerms() {
+        return calls.send(new Request.PutRpoTimes(0, List.of()), Response.Written.class);
+    }
+
     /** Returns the RPO limits as the local broker sees them. */
     public CompletableFuture<Response.RpoLimits> describeRpoLimits() {
         return calls.send(new Request.DescribeRpoLimits(), Response.RpoLimits.class);

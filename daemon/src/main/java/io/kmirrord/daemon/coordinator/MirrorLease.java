@@ -23,6 +23,7 @@ import io.kmirrord.daemon.coordinator.watch.LineageWatch;
 import io.kmirrord.daemon.coordinator.watch.LocalTopics;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.coordinator.watch.MissingUsers;
+import io.kmirrord.daemon.coordinator.watch.OrphanedLimits;
 import io.kmirrord.daemon.coordinator.watch.PeriodicCheck;
 import io.kmirrord.daemon.coordinator.watch.RepairedTopics;
 import io.kmirrord.daemon.coordinator.watch.SourceWrites;
@@ -36,6 +37,7 @@ import io.kmirrord.daemon.sync.configs.ConfigSync;
 import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.Coordinator;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -140,6 +142,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         for (PeriodicCheck<?> check : List.of(
                 new PeriodicCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls)),
                 new PeriodicCheck<>(calls, FewerReplicas.SUBJECT, new FewerReplicas(calls)),
+                new PeriodicCheck<>(calls, RpoEvidence.ORPHANED, new OrphanedLimits(calls)),
                 new PeriodicCheck<>(calls, LocalTopics.SUBJECT, new LocalTopics(calls)),
                 new PeriodicCheck<>(calls, MissingUsers.SUBJECT, new MissingUsers(calls)),
                 new PeriodicCheck<>(calls, SourceWrites.SUBJECT, new SourceWrites(calls)))) {

@@ -104,6 +104,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 touched.add(key.mirror());
             } else if (record.key() instanceof RecordKey.MirrorTopic key) {
                 touched.add(key.mirror());
+            } else if (record.key() instanceof RecordKey.RpoLimit key) {
+                touched.add(key.mirror());
             } else if (record.key() instanceof RecordKey.Lineage key) {
                 found.add(key.mirror());
             } else if (record.key() instanceof RecordKey.ConfigSync key) {
@@ -238,6 +240,8 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 wanted.add(partition);
             } else if (before == null
                     || !desired.equals(before.topics().get(leadership.topic()))
+                    || before.limited().contains(leadership.topic())
+                            != info.limited().contains(leadership.topic())
                     || before.ownRetention().contains(leadership.topic())
                             != info.ownRetention().contains(leadership.topic())
                     || !java.util.Objects.equals(before.settings(), info.settings())) {

@@ -5,6 +5,7 @@ import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.daemon.replication.LimitedTopics;
 import io.kmirrord.statemachine.DesiredState;
 import io.kmirrord.statemachine.FencePhase;
 import io.kmirrord.statemachine.FenceSeen;
@@ -92,6 +93,9 @@ final class LeadershipLookup {
     /** Returns the state machine's settings for a topic. */
     Settings settings(MirrorInfo info, String topic) {
         Settings settings = info.settings(compacted.isCompacted(topic));
+        if (info.limited().contains(topic)) {
+            settings = settings.retryingWithin(LimitedTopics.RETRY_MS);
+        }
         if (StreamsTopics.isPurged(topic)) {
             return settings.followingDeletions();
         }

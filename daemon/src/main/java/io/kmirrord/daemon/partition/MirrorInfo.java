@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param sourceClusterId of the cluster that it was made for, null until a daemon has asked the source
  * @param topics newest desired states by topic
  * @param ownRetention topics that do not follow the source's log start offset, see {@link Settings.History#OWN_RETENTION}
+ * @param limited topics with an RPO limit
  */
 record MirrorInfo(
         String name,
@@ -30,18 +31,20 @@ record MirrorInfo(
         String problem,
         @Nullable String sourceClusterId,
         Map<String, StateView.DesiredTopic> topics,
-        Set<String> ownRetention) {
+        Set<String> ownRetention,
+        Set<String> limited) {
 
     /** Reads a view, on its thread. */
     static MirrorInfo of(StateView view, String name, RecordValue.Mirror definition) {
         Map<String, StateView.DesiredTopic> topics = Map.copyOf(view.topics(name));
         Set<String> own = ownRetention(view, name, topics);
         Map<String, String> config = definition.config();
+        Set<String> limited = Set.copyOf(view.rpoLimits(name).keySet());
         String source = definition.sourceClusterId();
         try {
-            return new MirrorInfo(name, config, MirrorSettings.parse(config), "", source, topics, own);
+            return new MirrorInfo(name, config, MirrorSettings.parse(config), "", source, topics, own, limited);
         } catch (SettingsException e) {
-            return new MirrorInfo(name, config, null, String.join("; ", e.problems()), source, topics, own);
+            return new MirrorInfo(name, config, null, String.join("; ", e.problems()), source, topics, own, limited);
         }
     }
 

@@ -2,12 +2,16 @@
 package io.kmirrord.daemon.replication;
 
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /** The topics with an RPO limit. The source's producers depend on their replication, so it takes precedence. Thread-safe. */
 public final class LimitedTopics {
+    /** The longest wait before a retry, so that the source reopens soon after a repair. */
+    public static final long RETRY_MS = 3_000;
+
     private volatile Map<UUID, Long> limitsMs = Map.of();
     private volatile BiConsumer<TopicIdPartition, LogEnd> listener = (partition, log) -> {};
 
@@ -23,6 +27,10 @@ public final class LimitedTopics {
 
     public boolean contains(UUID topicId) {
         return limitsMs.containsKey(topicId);
+    }
+
+    Duration retryDelay(UUID topicId, long usualMs) {
+        return Duration.ofMillis(contains(topicId) ? Math.min(usualMs, RETRY_MS) : usualMs);
     }
 
     boolean isSynchronous(UUID topicId) {

@@ -283,7 +283,8 @@ public final class MirrorCopies implements AutoCloseable {
             settings.refresh().run();
         } else if (effect instanceof CopyEffect.Schedule timer) {
             queue.schedule(
-                    () -> runner.handle(new CopyEvent.TimerFired(timer.attempt())), Duration.ofMillis(timer.delayMs()));
+                    () -> runner.handle(new CopyEvent.TimerFired(timer.attempt())),
+                    settings.limited().retryDelay(runner.target().partition().topicId(), timer.delayMs()));
         } else {
             throw new IllegalStateException("effect without the records it speaks of: " + effect);
         }

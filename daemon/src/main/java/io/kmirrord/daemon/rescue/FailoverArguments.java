@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Arguments of {@code kmirrord --failover}.
+ * Arguments of {@code kmirrord --failover} and {@code --release-rpo}.
  *
  * @param topics empty for all topics of the mirror
  * @param confirmed false if the partitions are only to be listed
@@ -30,11 +30,11 @@ record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed,
         OptionalLong offsetGap = OptionalLong.empty();
         while (!rest.isEmpty()) {
             String argument = rest.pop();
-            if (argument.equals(LocalFailover.OPTION)) {
+            if (argument.equals(LocalFailover.OPTION) || argument.equals(LocalRelease.OPTION)) {
                 mirrors.add(value(argument, rest));
             } else if (argument.equals("--topics")) {
                 patterns.addAll(List.of(value(argument, rest).split(",", -1)));
-            } else if (argument.equals("--offset-gap")) {
+            } else if (argument.equals("--offset-gap") && !arguments.contains(LocalRelease.OPTION)) {
                 offsetGap = OptionalLong.of(offsetGap(value(argument, rest)));
             } else if (argument.equals("--yes")) {
                 confirmed = true;
@@ -75,7 +75,9 @@ record FailoverArguments(String mirror, TopicPatterns topics, boolean confirmed,
     }
 
     private static SettingsException invalid(String problem) {
-        return new SettingsException(List.of(
-                problem + "; accepted: kmirrord --failover MIRROR [--topics PATTERNS] [--offset-gap N] [--yes] FILE"));
+        return new SettingsException(
+                List.of(
+                        problem
+                                + "; accepted: kmirrord --failover MIRROR [--topics PATTERNS] [--offset-gap N] [--yes] FILE, or --release-rpo MIRROR [--topics PATTERNS] [--yes] FILE"));
     }
 }

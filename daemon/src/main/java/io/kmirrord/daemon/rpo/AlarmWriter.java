@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.view.StateRecord;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,22 +28,22 @@ final class AlarmWriter {
     }
 
     /** Starts a write if the stored report differs. To be called repeatedly, which also retries a failed write. */
-    void report(List<RpoReport.Alarm> alarms) {
+    void report(List<RpoReport.Alarm> alarms, List<RpoReport.Enforced> enforced) {
         if (!writing.isDone()) {
             return;
         }
-        RpoReport report = alarms.isEmpty()
+        RpoReport report = alarms.isEmpty() && enforced.isEmpty()
                 ? null
-                : new RpoReport(alarms.stream()
-                        .distinct()
-                        .sorted(Comparator.comparing(RpoReport.Alarm::exceeded)
-                                .reversed()
-                                .thenComparing(RpoReport.Alarm::topic))
-                        .limit(Limit.MAX_TOPICS)
-                        .toList());
-        if (!Objects.equals(
-                report,
-                Calls.await(() -> parts.topic().read(view -> view.get(key))).orElse(null))) {
+                : new RpoReport(
+                        alarms.stream()
+                                .distinct()
+                                .sorted(Comparator.comparing(RpoReport.Alarm::exceeded)
+                                        .reversed()
+                                        .thenComparing(RpoReport.Alarm::topic))
+                                .limit(Limit.MAX_TOPICS)
+                                .toList(),
+                        enforced);
+        if (!Objects.equals(report, stored().orElse(null))) {
             writing = parts.writer()
                     .write(List.of(new StateRecord(key, report)))
                     .exceptionally(problem -> {
@@ -50,5 +51,14 @@ final class AlarmWriter {
                         return null;
                     });
         }
+    }
+
+    /** Withdraws the alarms, which can no longer be measured. The limits remain, because they outlast a broker's restart. */
+    void reportUnknown() {
+        report(List.of(), stored().map(RpoReport::enforced).orElse(List.of()));
+    }
+
+    private Optional<RpoReport> stored() {
+        return Calls.await(() -> parts.topic().read(view -> view.get(key))).map(RpoReport.class::cast);
     }
 }

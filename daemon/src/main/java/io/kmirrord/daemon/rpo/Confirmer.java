@@ -6,6 +6,7 @@ import io.kmirrord.bridge.rpo.Confirmations.Position;
 import io.kmirrord.bridge.rpo.Confirmations.Standing;
 import io.kmirrord.bridge.rpo.Confirmations.Status;
 import io.kmirrord.bridge.rpo.Exposure;
+import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.TopicSelection;
@@ -72,6 +73,7 @@ final class Confirmer {
     private final Map<TopicIdPartition, Integer> leaders = new HashMap<>();
     private final Map<TopicIdPartition, Position> unsent = new HashMap<>();
     private final Map<Integer, List<CompletableFuture<?>>> pushed = new HashMap<>();
+    private final Witness witness = new Witness();
     private List<Local> partitions = List.of();
     private long lookedUpMs;
     private long warnAtMs;
@@ -95,7 +97,7 @@ final class Confirmer {
             seen.putIfAbsent(
                     one.name(),
                     new Seen(
-                            new Standing(Status.UNCONFIRMED, -1, one.limit().proven(), false, new Exposure(0, -1)),
+                            new Standing(Status.UNCONFIRMED, -1, one.limit().hasProof(), false, new Exposure(0, -1)),
                             nowMs));
             byLeader.computeIfAbsent(leader(one), key -> new ArrayList<>()).add(one);
         }
@@ -163,7 +165,8 @@ final class Confirmer {
                 lookup,
                 nowMs,
                 response -> response.topics().forEach(topic -> metadata.put(String.valueOf(topic.name()), topic))));
-        inFlight.values().removeIf(sent -> consumed(sent.response(), nowMs, response -> received(sent, response)));
+        inFlight.values()
+                .removeIf(sent -> consumed(sent.response(), nowMs, response -> received(sent, response, nowMs)));
         doubtsLeaders |= inFlight.values().stream().anyMatch(sent -> nowMs - sent.atMs() > METADATA_RETRY_MS);
     }
 
@@ -180,7 +183,7 @@ final class Confirmer {
         return true;
     }
 
-    private void received(Sent sent, Optional<byte[]> response) {
+    private void received(Sent sent, Optional<byte[]> response, long nowMs) {
         int count = sent.partitions().size();
         // A leader that ignores confirmations enforces nothing.
         List<Standing> standings = response.map(
@@ -191,7 +194,9 @@ final class Confirmer {
                     "the source responded for " + standings.size() + " of " + count + " partitions");
         }
         for (int i = 0; i < count; i++) {
-            take(sent.partitions().get(i), standings.get(i), sent.atMs());
+            Local one = sent.partitions().get(i);
+            take(one, standings.get(i), sent.atMs());
+            witness.saw(one.name(), one.limit(), standings.get(i), sent.atMs(), nowMs);
         }
     }
 
@@ -205,13 +210,23 @@ final class Confirmer {
                         atMs);
             case CONFIRMED, UNCONFIRMED, NO_LIMIT -> {
                 seen.put(one.name(), new Seen(standing, atMs));
-                if (one.limit().proven()
+                if (one.limit().hasProof()
                         && !(standing.enforced()
                                 && standing.attempt() == one.limit().attempt())) {
                     disproved.put(one.topic(), one.limit());
                 }
             }
         }
+    }
+
+    Witness witness() {
+        return witness;
+    }
+
+    /** Returns the number of a topic's partitions on the source; 0 if it is unknown. */
+    int partitionCount(String topic) {
+        ClusterMetadata.Topic found = metadata.get(topic);
+        return found == null ? 0 : found.partitions().size();
     }
 
     /** Logs at most one line in 30 s. */
@@ -244,13 +259,17 @@ final class Confirmer {
         List<RpoReport.Alarm> alarms = new ArrayList<>();
         for (Local one : partitions) {
             Seen last = seen.get(one.name());
-            if (last != null
-                    && last.standing().enforced()
-                    && last.exposure(nowMs).nears(one.limit().maxMs())) {
+            if (last == null || !last.standing().enforced()) {
+                continue;
+            }
+            Exposure exposure = last.exposure(nowMs);
+            RpoLimit limit = one.limit();
+            boolean released = exposure.isReleased()
+                    || (limit.releaseAfterMs() > 0
+                            && exposure.ageMs() >= Limit.windowMs(limit.maxMs()) + limit.releaseAfterMs());
+            if (released || exposure.nears(limit.maxMs())) {
                 alarms.add(new RpoReport.Alarm(
-                        mirror,
-                        one.topic(),
-                        last.exposure(nowMs).exceeds(one.limit().maxMs())));
+                        mirror, one.topic(), !released && exposure.exceeds(limit.maxMs()), released));
             }
         }
         return alarms;

@@ -63,6 +63,9 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
 
     private static final long PROFILES_MS = 5_000;
 
+    /** Between failed logins while the source rejects writes. The usual minutes would prolong the outage. */
+    private static final Duration LOGIN_RETRY = Duration.ofSeconds(5);
+
     private record Wanted(RecordValue.Mirror definition, Map<String, RpoLimit> limits) {}
 
     private record Connected(Map<String, String> config, SourceConnection source) {}
@@ -71,6 +74,7 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
     private final SourceClients sources;
     private final Engine engine;
     private final AlarmWriter alarms;
+    private final ProofWriter proofs;
     private final TaskThread thread = new TaskThread("kmirrord-rpo-confirm", "RPO limits");
     private final TaskThread.Task rounds;
     private final TaskThread.Task pushes;
@@ -85,6 +89,7 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
         this.sources = sources;
         this.engine = engine;
         this.alarms = new AlarmWriter(parts, false);
+        this.proofs = new ProofWriter(parts);
         this.rounds = new TaskThread.Task("confirmation of progress", false, parts.backoff(), this::round);
         this.pushes = new TaskThread.Task("confirmation of commits", false, parts.backoff(), this::push);
     }
@@ -100,6 +105,9 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
                     return () -> probe(key.mirror(), definition);
                 });
         requests.serve(DaemonRequest.RpoCheck.class, thread, RpoParts.UNWRITTEN, (view, key, request) -> {
+            if (request.attempt() == DaemonRequest.RpoCheck.UNRELEASED) {
+                return () -> parts.done(confirmer(key.mirror()).witness().unreleased(nowMs()));
+            }
             // Two rounds bring a new response. The wait also paces the command, which repeats the request.
             // Limit 0 waits longer, so that a partition within half of its window has confirmed all earlier
             // acknowledgements.
@@ -151,6 +159,8 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
             List<Confirmer.Local> local = local(mirror, one.limits(), actors);
             confirmer.round(local.isEmpty() ? null : client(mirror, one.definition()), local, nowMs());
             found.addAll(confirmer.alarms(nowMs()));
+            confirmer.witness().retain(one.limits());
+            proofs.report(mirror, one.limits(), confirmer);
             confirmer
                     .disproved(one.limits())
                     .forEach((topic, limit) -> withdrawn.add(
@@ -165,7 +175,13 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
                 return null;
             });
         }
-        alarms.report(found);
+        alarms.report(found, List.of());
+        connections.forEach((mirror, connected) -> {
+            if (found.stream()
+                    .anyMatch(alarm -> alarm.exceeded() && alarm.mirror().equals(mirror))) {
+                connected.source().profile().login().backoff().shorten(LOGIN_RETRY);
+            }
+        });
         return wanted.isEmpty() ? IDLE : EVERY;
     }
 

@@ -11,7 +11,6 @@ import io.kmirrord.daemon.dispatch.NodeRequests;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.shard.TaskThread;
-import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.DaemonRequest.RpoRequest;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoReport;
@@ -21,8 +20,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** Writes the RPO limits of this cluster's topics, and watches them: a destination that is lost cannot raise an alert. */
 public final class RpoSource {
@@ -65,8 +66,7 @@ public final class RpoSource {
     private Optional<RecordValue.Outcome> poll(String mirror, RpoRequest request, AtomicLong offset) {
         try {
             if (offset.get() < 0) {
-                offset.set(Calls.await(() -> bridge.putRpoLimit(request.limit(), request.topicIds()))
-                        .metadataOffset());
+                offset.set(put(request));
             }
             Response.RpoLimits seen = Calls.await(bridge::describeRpoLimits);
             if (seen.viewOffset() >= offset.get()) {
@@ -75,9 +75,50 @@ public final class RpoSource {
             return System.currentTimeMillis() < request.expiresMs()
                     ? Optional.empty()
                     : parts.failed(new TimeoutException("the broker has not applied metadata offset " + offset));
-        } catch (NoAnswerException e) {
+        } catch (NoAnswerException | IllegalArgumentException e) {
             return parts.failed(e);
         }
+    }
+
+    /** Returns the metadata offset of the last write. */
+    private long put(RpoRequest request) {
+        Limit limit = Limit.parse(request.limit());
+        if (limit.terms().pending() || limit.terms().releaseAfterMs() > 0) {
+            requireTerms();
+        }
+        Map<String, List<UUID>> values =
+                limit.isEnforced() && limit.principals().isEmpty()
+                        ? keepingPrincipals(limit, request.topicIds())
+                        : Map.of(request.limit(), request.topicIds());
+        return values.entrySet().stream()
+                .mapToLong(one -> Calls.await(() -> bridge.putRpoLimit(one.getKey(), one.getValue()))
+                        .metadataOffset())
+                .max()
+                .orElse(0);
+    }
+
+    private void requireTerms() {
+        try {
+            Calls.await(bridge::checkRpoTerms);
+        } catch (NoAnswerException e) {
+            throw new IllegalArgumentException(
+                    "this limit needs a storage bridge of 0.4.0 or later on every broker and controller: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** While the link is down, the destination cannot learn its principals. */
+    private Map<String, List<UUID>> keepingPrincipals(Limit limit, List<UUID> topicIds) {
+        Map<UUID, Limit> present = new HashMap<>();
+        describe().forEach(topic -> present.put(topic.topicId(), Limit.stored(topic.limit())));
+        if (!present.keySet().containsAll(topicIds)) {
+            throw new IllegalArgumentException("a concurrent command has released the RPO limit");
+        }
+        return topicIds.stream()
+                .collect(Collectors.groupingBy(id -> limit.withPrincipals(
+                                present.getOrDefault(id, limit).principals())
+                        .toText()));
     }
 
     private static Map<String, String> listing(String mirror, Response.RpoLimits seen) {
@@ -87,7 +128,8 @@ public final class RpoSource {
             Limit limit = Limit.stored(topic.limit());
             if (limit.mirror().equals(mirror)) {
                 // Without attempts and principals, the limits of many commands fit into one record.
-                Limit brief = new Limit(0, limit.step(), limit.maxMs(), mirror, limit.destination(), List.of());
+                Limit brief = new Limit(
+                        0, limit.step(), limit.maxMs(), mirror, limit.destination(), List.of(), limit.terms());
                 details.merge(brief.toText(), topic.topicId() + "=" + topic.name(), (one, two) -> one + "," + two);
             }
         }
@@ -101,19 +143,18 @@ public final class RpoSource {
         for (Response.LimitedTopic topic : topics) {
             Limit limit = Limit.stored(topic.limit());
             Exposure exposure = topic.exposure();
-            // Readers would reject the whole report for one invalid name.
-            String mirror = Names.isMirror(limit.mirror()) ? limit.mirror() : Limit.UNREADABLE.mirror();
+            String mirror = EnforcedLimits.mirror(limit);
             boolean exceeded = exposure.exceeds(limit.maxMs());
-            if (limit.isEnforced() && (exceeded || exposure.ageMs() >= 0)) {
-                ratios.merge(
-                        mirror, exceeded ? 1 : (double) exposure.ageMs() / Limit.windowMs(limit.maxMs()), Math::max);
-                if (exposure.nears(limit.maxMs())) {
-                    found.add(new RpoReport.Alarm(mirror, topic.name(), exceeded));
+            boolean usedUp = exceeded || exposure.isReleased();
+            if (limit.isEnforced() && (usedUp || exposure.ageMs() >= 0)) {
+                ratios.merge(mirror, usedUp ? 1 : (double) exposure.ageMs() / Limit.windowMs(limit.maxMs()), Math::max);
+                if (usedUp || exposure.nears(limit.maxMs())) {
+                    found.add(new RpoReport.Alarm(mirror, topic.name(), exceeded, exposure.isReleased()));
                 }
             }
         }
         used = Map.copyOf(ratios);
-        alarms.report(found);
+        alarms.report(found, EnforcedLimits.of(topics));
         Duration next = hadLimits || !topics.isEmpty() ? EVERY : IDLE;
         hadLimits = !topics.isEmpty();
         return next;
@@ -129,7 +170,7 @@ public final class RpoSource {
                 return List.of(); // such a bridge enforces no limit
             }
             used = Map.of();
-            alarms.report(List.of());
+            alarms.reportUnknown();
             throw e;
         }
     }

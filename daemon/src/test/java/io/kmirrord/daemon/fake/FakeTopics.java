@@ -166,4 +166,9 @@ public final class FakeTopics implements SourceAccess {
                 ? CompletableFuture.failedFuture(failure)
                 : CompletableFuture.completedFuture(switchovers);
     }
+
+    @Override
+    public CompletableFuture<Map<String, String>> unconfirmedLimits(String mirror) {
+        return CompletableFuture.completedFuture(Map.of());
+    }
 }

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;
+import io.kmirrord.it.fixture.Release;
+import io.kmirrord.it.fixture.ToolRun;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.fault.FaultLink;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,6 +38,11 @@ record LinkedSites(TwoSites sites, List<FaultLink> links) {
     }
 
     static LinkedSites link(Clusters clusters, TwoSites sites) {
+        return link(clusters, sites, "west");
+    }
+
+    /** Adds relays that only the mirrors of one source profile use. */
+    static LinkedSites link(Clusters clusters, TwoSites sites, String profile) {
         List<FaultLink> links = new ArrayList<>();
         List<String> addresses = new ArrayList<>();
         for (KafkaNode broker : sites.cluster("west").brokers()) {
@@ -48,7 +56,7 @@ record LinkedSites(TwoSites sites, List<FaultLink> links) {
                 .daemons()
                 .profiles()
                 .write(
-                        "west",
+                        profile,
                         Map.of(
                                 "bootstrap.servers",
                                 sites.cluster("west").bootstrapServers(),
@@ -101,6 +109,21 @@ record LinkedSites(TwoSites sites, List<FaultLink> links) {
         await(
                 cluster + ", " + topic + ": " + result,
                 () -> write(cluster, topic).equals(result));
+    }
+
+    void awaitFinding(String cluster, String command, String code) {
+        await(
+                code + " on " + cluster,
+                () -> on(cluster, command).findValuesAsText("code").contains(code));
+    }
+
+    /** Runs {@code kmirrord --release-rpo} on the host of west's first broker. */
+    ToolRun releaseOnHost(String... arguments) throws Exception {
+        DaemonProcess daemon = sites.site("west").daemons().beside(1);
+        List<String> line = new ArrayList<>(List.of(DaemonProcess.MAIN_CLASS, "--release-rpo"));
+        line.addAll(List.of(arguments));
+        line.add(daemon.logFile().resolveSibling(daemon.name() + ".properties").toString());
+        return ToolRun.main(Release.present().classPath(), "", line.toArray(String[]::new));
     }
 
     static void await(String what, BooleanSupplier condition) {

@@ -6,8 +6,6 @@ import static io.kmirrord.it.rpo.LinkedSites.CLOSED;
 import static io.kmirrord.it.rpo.LinkedSites.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.it.fixture.AdminAnswers;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.Records;
@@ -18,16 +16,14 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -52,27 +48,13 @@ import org.slf4j.LoggerFactory;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class RpoDisasterIT {
     private static final Logger LOG = LoggerFactory.getLogger(RpoDisasterIT.class);
-    private static final int LIMIT_SECONDS = 5;
+    private static final int CONCURRENT_SEEDS = 5;
     private static final int PARTITIONS = 3;
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
 
     private static LinkedSites pair;
-
-    private enum Fault {
-        SOURCE_LEADER,
-        DESTINATION_LEADER,
-        DAEMON,
-        LINK
-    }
-
-    private enum Ending {
-        KILL,
-        OUTAGE_THEN_KILL,
-        /** The producers continue on the old source. */
-        FAILOVER_THEN_KILL
-    }
 
     @BeforeAll
     static void start() {
@@ -86,9 +68,13 @@ final class RpoDisasterIT {
         return pair.sites().site(name);
     }
 
-    static LongStream seeds() {
+    static Stream<List<Long>> seeds() {
         long first = Long.getLong("rpo.seed", 1);
-        return LongStream.range(first, first + Long.getLong("rpo.rounds", 5));
+        long end = first + Long.getLong("rpo.rounds", 10);
+        return Stream.iterate(first, seed -> seed < end, seed -> seed + CONCURRENT_SEEDS)
+                .map(seed -> LongStream.range(seed, Math.min(end, seed + CONCURRENT_SEEDS))
+                        .boxed()
+                        .toList());
     }
 
     @Test
@@ -191,126 +177,38 @@ final class RpoDisasterIT {
         pair.on("east", "rpo release degraded --yes --timeout 3m");
     }
 
-    /** Each disaster strikes three topics: with limit 0, with a time limit, and, to test the ledger, without a limit. */
+    /** Several seeds share the death and restart of the source, which take most of the time. */
     @ParameterizedTest
     @MethodSource("seeds")
     @Order(4)
-    void aDisasterLosesAtMostTheLimit(long seed) {
-        String mirror = "seed" + seed;
-        List<String> topics = List.of(mirror + "-zero", mirror + "-timed", mirror + "-unlimited");
-        topics.forEach(topic -> Records.create(
-                pair.west(), new NewTopic(topic, PARTITIONS, (short) 3).configs(Map.of("min.insync.replicas", "2"))));
-        pair.mirror(mirror, String.join(",", topics), " --set replication.factor=3");
+    void aDisasterLosesAtMostTheLimit(List<Long> seeds) throws Exception {
+        List<DisasterRound> rounds = seeds.stream()
+                .map(seed -> new DisasterRound(CLUSTERS, pair.sites(), seed))
+                .toList();
         try {
-            disaster(mirror, topics, new SplittableRandom(seed));
-        } finally {
+            together(rounds, DisasterRound::setLimits);
+            together(rounds, DisasterRound::injectFaults);
+            together(rounds, DisasterRound::beforeTheKill);
+            together(rounds, DisasterRound::atTheKill);
             pair.west().brokers().forEach(KafkaNode::kill);
-            pair.west().startAll();
-            pair.heal();
-        }
-        for (String topic : topics.subList(0, 2)) {
-            awaitInSync(site("west"), topic);
-            await("the old source is closed", () -> {
-                String result = pair.write("west", topic);
-                assertThat(result).isNotEqualTo(ACCEPTED);
-                return result.equals(CLOSED);
-            });
-        }
-        pair.on("east", "delete " + mirror + " --yes");
-        // The release does not need the mirror to exist.
-        pair.on("west", "rpo release " + mirror + " --force --yes --timeout 3m");
-        for (String cluster : List.of("west", "east")) {
-            AdminAnswers.answer(
-                    site(cluster).offsets().admin().deleteTopics(topics).all());
+            try {
+                together(rounds, DisasterRound::afterTheKill);
+            } finally {
+                pair.west().startAll();
+            }
+            together(rounds, DisasterRound::afterTheRestart);
+            together(rounds, DisasterRound::remove);
+        } finally {
+            rounds.forEach(DisasterRound::close);
         }
     }
 
-    private static void disaster(String mirror, List<String> topics, SplittableRandom random) {
-        String acks = random.nextInt(3) == 0 ? "1" : "all";
-        Ending ending = Ending.values()[random.nextInt(Ending.values().length)];
-        List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
-        Collections.shuffle(faults, new Random(random.nextLong()));
-        List<String> limited = topics.subList(0, 2);
-        try (WriteLedger zero = new WriteLedger(pair.west(), topics.get(0), PARTITIONS, acks);
-                WriteLedger timed = new WriteLedger(pair.west(), topics.get(1), PARTITIONS);
-                WriteLedger unlimited = new WriteLedger(pair.west(), topics.get(2), PARTITIONS)) {
-            pair.on("east", "rpo set " + mirror + " --yes --topics " + topics.get(0) + " --max 0");
-            pair.on("east", "rpo set " + mirror + " --yes --topics " + topics.get(1) + " --max " + LIMIT_SECONDS + "s");
-            zero.awaitProgress();
-            timed.awaitProgress();
-            faults.forEach(fault -> inject(fault, limited, unlimited, random));
-            if (random.nextBoolean()) {
-                zero.awaitProgress();
-                timed.awaitProgress();
-            }
-            if (ending == Ending.OUTAGE_THEN_KILL) {
-                // An election in the outage must not restart the limit.
-                pair.cut();
-                unlimited.offer(random.nextInt(1, LIMIT_SECONDS));
-                inject(Fault.SOURCE_LEADER, limited, unlimited, random);
-                outlastTheLimit(unlimited);
-            }
-            if (ending != Ending.FAILOVER_THEN_KILL) {
-                pair.west().brokers().forEach(KafkaNode::kill);
-            }
-            JsonNode details = pair.on("east", "failover " + mirror + " --yes --timeout 3m")
-                    .path("details");
-            if (ending == Ending.FAILOVER_THEN_KILL) {
-                outlastTheLimit(unlimited);
-                pair.west().brokers().forEach(KafkaNode::kill);
-            }
-            KafkaCluster east = site("east").cluster();
-            List<WriteLedger.Write> lost = zero.lost(east);
-            Duration loss = timed.widestLoss(east);
-            Duration control = unlimited.widestLoss(east);
-            LOG.warn(
-                    "RPO, {} after {}, {}: lost {} of {} records at limit 0 with acks={}, {} at the time limit, {} without",
-                    mirror,
-                    faults,
-                    ending,
-                    lost.size(),
-                    zero.acknowledged(),
-                    acks,
-                    loss,
-                    control);
-            assertThat(details.path(RpoEffects.key(0)).asText())
-                    .as("%s", details)
-                    .isEqualTo(topics.get(0));
-            assertThat(details.path(RpoEffects.key(LIMIT_SECONDS * 1_000L)).asText())
-                    .as("%s", details)
-                    .isEqualTo(topics.get(1));
-
-            assertThat(lost).isEmpty();
-            assertThat(loss).isLessThanOrEqualTo(Duration.ofSeconds(LIMIT_SECONDS));
-            if (ending != Ending.KILL) {
-                assertThat(control).isGreaterThan(Duration.ofSeconds(LIMIT_SECONDS));
-            }
-        }
-    }
-
-    private static void outlastTheLimit(WriteLedger unlimited) {
-        unlimited.awaitProgress();
-        unlimited.offer(LIMIT_SECONDS + 1);
-        unlimited.awaitProgress();
-    }
-
-    private static void inject(Fault fault, List<String> topics, WriteLedger clock, SplittableRandom random) {
-        switch (fault) {
-            case SOURCE_LEADER -> topics.forEach(topic -> moveLeader("west", topic, random.nextInt(PARTITIONS)));
-            case DESTINATION_LEADER -> topics.forEach(topic -> moveLeader("east", topic, random.nextInt(PARTITIONS)));
-            case DAEMON -> {
-                DaemonProcess daemon =
-                        site(random.nextInt(4) == 0 ? "west" : "east").daemons().beside(1 + random.nextInt(3));
-                daemon.kill();
-                daemon.start();
-            }
-            case LINK -> {
-                pair.cut();
-                clock.offer(random.nextInt(1, LIMIT_SECONDS + 3));
-                pair.heal();
-            }
-        }
-        clock.offer(random.nextInt(3));
+    private static void together(List<DisasterRound> rounds, Consumer<DisasterRound> step) throws Exception {
+        CompletableFuture.allOf(rounds.stream()
+                        .map(round ->
+                                CompletableFuture.runAsync(() -> step.accept(round), task -> new Thread(task).start()))
+                        .toArray(CompletableFuture<?>[]::new))
+                .get();
     }
 
     private static void moveLeader(String cluster, String topic, int partition) {

@@ -53,9 +53,7 @@ final class RpoRunbookIT {
     }
 
     private static void awaitFinding(String cluster, String code) {
-        await(
-                code + " on " + cluster,
-                () -> pair.on(cluster, "list").findValuesAsText("code").contains(code));
+        pair.awaitFinding(cluster, "list", code);
     }
 
     private static double onSource(String series) {
@@ -127,7 +125,7 @@ final class RpoRunbookIT {
 
     @Test
     @Order(4)
-    void aFailoverClosesTheSourceAndEachReversalEndsTheLimit() {
+    void aFailoverClosesTheSourceAndEachReversalMovesTheLimit() {
         pair.on("east", SET + "5s");
         assertThat(pair.on("east", "failover west --yes")
                         .at("/details/RPO limit 5 s")
@@ -139,13 +137,14 @@ final class RpoRunbookIT {
         assertThat(pair.on("east", "failback west --yes --active east")
                         .path("notes")
                         .toString())
-                .contains("--cluster west rpo set east");
+                .contains("east enforces the RPO limit of payments");
         pair.on("west", "rpo set east --topics payments --max 5s --yes");
         assertThat(pair.on("west", "switchover east --yes").path("notes").toString())
-                .contains("--cluster east rpo set west");
+                .contains("west enforces the RPO limit of payments");
         assertThat(pair.write("west", "payments")).isEqualTo(ACCEPTED);
-        awaitFinding("east", "RPO_NOT_IN_FORCE");
-        pair.on("east", SET + "5s");
+        await(
+                "the limit",
+                () -> pair.on("east", "list").at("/rpo/limits/0/inForce").asBoolean());
         pair.on("east", "promote west --yes --quiet-period 1s");
         pair.awaitWrite("west", "payments", CLOSED);
     }

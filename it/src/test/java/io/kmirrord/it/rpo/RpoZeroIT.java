@@ -6,12 +6,17 @@ import static io.kmirrord.it.rpo.LinkedSites.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Records;
+import io.kmirrord.it.fixture.ToolRun;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.mirror.DaemonProcess;
+import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -94,6 +99,72 @@ final class RpoZeroIT {
             assertThat(ledger.finish()).isEmpty();
             assertThat(Committed.read(pair.sites().cluster("east"), "payments"))
                     .hasSize(before + ledger.acknowledged());
+        }
+    }
+
+    @Test
+    @Order(3)
+    @Tag("push")
+    void aStatedBoundIsTrueAndAForcedReleaseWithdrawsIt() {
+        List.of("kept", "forced").forEach(topic -> Records.create(pair.west(), topic, 1, 1));
+        pair.mirror("bounds", "kept,forced", "");
+        pair.on("east", "rpo set bounds --max 5s --yes");
+        try (WriteLedger kept = new WriteLedger(pair.west(), "kept", 1)) {
+            kept.awaitProgress();
+            pair.cut();
+            pair.awaitWrite("west", "forced", CLOSED);
+            assertThat(pair.on("west", "rpo release bounds --topics forced --force --yes")
+                            .path("notes")
+                            .toString())
+                    .contains("the destination was told");
+            assertThat(pair.write("west", "forced")).isEqualTo(ACCEPTED);
+            assertThat(pair.on("east", "describe bounds").findValuesAsText("code"))
+                    .contains("RPO_NOT_IN_FORCE");
+
+            JsonNode details = pair.on("east", "failover bounds --yes").path("details");
+            assertThat(details.path(RpoEffects.UNPROVEN).asText()).isEqualTo("forced");
+            assertThat(details.path("RPO limit 5 s").asText()).isEqualTo("kept");
+            assertThat(WriteLedger.widest(kept.lost(pair.sites().cluster("east"))))
+                    .isPositive()
+                    .isLessThanOrEqualTo(Duration.ofSeconds(5));
+        } finally {
+            pair.heal();
+        }
+    }
+
+    @Test
+    @Order(3)
+    @Tag("push")
+    void aLimitIsVisibleOnTheSourceAndEndsFromItsHostAlone() throws Exception {
+        Records.create(pair.west(), "alone", 1, 1);
+        pair.mirror("alone", "alone", "");
+        pair.on("east", "rpo set alone --max 5s --yes");
+        LinkedSites.await(
+                "the source lists it",
+                () -> pair.sites().run(0, "--cluster west list").contains("`mirrorctl rpo release alone`"));
+        DaemonProcess daemon = pair.sites().site("west").daemons().beside(1);
+        pair.cut();
+        try {
+            daemon.pause();
+            try {
+                pair.awaitWrite("west", "alone", CLOSED);
+                ToolRun run = pair.releaseOnHost("alone", "--yes");
+                assertThat(run.exitCode()).as("%s", run).isZero();
+                assertThat(pair.write("west", "alone")).isEqualTo(ACCEPTED);
+            } finally {
+                daemon.resume();
+            }
+            LinkedSites.await(
+                    "the source lists it no more",
+                    () -> !pair.sites().run(0, "--cluster west list").contains("mirror alone"));
+            assertThat(pair.on("east", "failover alone --yes")
+                            .path("details")
+                            .path(RpoEffects.UNPROVEN)
+                            .asText())
+                    .as("a release that only the source knows")
+                    .isEqualTo("alone");
+        } finally {
+            pair.heal();
         }
     }
 

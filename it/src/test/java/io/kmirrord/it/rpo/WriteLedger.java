@@ -20,8 +20,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Writes to every partition with a default producer, and judges a cluster by the acknowledgements alone. Thread-safe. */
-final class WriteLedger implements AutoCloseable {
+public final class WriteLedger implements AutoCloseable {
     record Write(int partition, long offset, String value, long sentNs, long acknowledgedNs) {}
+
+    private static final int TICKS_PER_SECOND = 5;
 
     private final String topic;
     private final Producer<String, String> producer;
@@ -31,7 +33,7 @@ final class WriteLedger implements AutoCloseable {
     private final AtomicInteger ticks = new AtomicInteger();
     private volatile int partitions;
 
-    WriteLedger(KafkaCluster cluster, String topic, int partitions) {
+    public WriteLedger(KafkaCluster cluster, String topic, int partitions) {
         this(cluster, topic, partitions, "all");
     }
 
@@ -41,7 +43,7 @@ final class WriteLedger implements AutoCloseable {
         this.topic = topic;
         this.partitions = partitions;
         this.producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-        var unused = timer.scheduleWithFixedDelay(this::tick, 0, 100, TimeUnit.MILLISECONDS);
+        var unused = timer.scheduleWithFixedDelay(this::tick, 0, 1_000 / TICKS_PER_SECOND, TimeUnit.MILLISECONDS);
     }
 
     private void tick() {
@@ -64,12 +66,12 @@ final class WriteLedger implements AutoCloseable {
 
     /** Returns when the records of that many seconds have been sent, whether or not they are accepted. */
     void offer(int seconds) {
-        int target = ticks.get() + 10 * seconds;
+        int target = ticks.get() + TICKS_PER_SECOND * seconds;
         LinkedSites.await("the producer sends", () -> ticks.get() >= target);
     }
 
     /** Returns when every partition has acknowledged a new record. */
-    void awaitProgress() {
+    public void awaitProgress() {
         long sinceNs = System.nanoTime();
         LinkedSites.await(
                 "every partition accepts writes",
@@ -82,7 +84,7 @@ final class WriteLedger implements AutoCloseable {
     }
 
     /** Stops sending, waits for all responses, and returns the failed sends. */
-    List<Exception> finish() {
+    public List<Exception> finish() {
         timer.shutdown();
         LinkedSites.await("the producer stops", timer::isTerminated);
         producer.flush();
@@ -101,7 +103,7 @@ final class WriteLedger implements AutoCloseable {
                 .toList();
     }
 
-    Duration slowestSend() {
+    public Duration slowestSend() {
         return Duration.ofNanos(writes.stream()
                 .mapToLong(one -> one.acknowledgedNs() - one.sentNs())
                 .max()
@@ -109,19 +111,14 @@ final class WriteLedger implements AutoCloseable {
     }
 
     /**
-     * Returns the longest time over which a partition provably accepted records that a cluster lacks: from the first
+     * Returns the longest time over which a partition provably accepted lost records: from the first
      * acknowledgement of such a record to the last send of one.
      */
-    Duration widestLoss(KafkaCluster cluster) {
-        return Duration.ofNanos(
-                lost(cluster).stream().collect(Collectors.groupingBy(Write::partition)).values().stream()
-                        .mapToLong(lost ->
-                                lost.stream().mapToLong(Write::sentNs).max().orElseThrow()
-                                        - lost.stream()
-                                                .mapToLong(Write::acknowledgedNs)
-                                                .min()
-                                                .orElseThrow())
-                        .reduce(0, Math::max));
+    static Duration widest(List<Write> records) {
+        return Duration.ofNanos(records.stream().collect(Collectors.groupingBy(Write::partition)).values().stream()
+                .mapToLong(lost -> lost.stream().mapToLong(Write::sentNs).max().orElseThrow()
+                        - lost.stream().mapToLong(Write::acknowledgedNs).min().orElseThrow())
+                .reduce(0, Math::max));
     }
 
     @Override

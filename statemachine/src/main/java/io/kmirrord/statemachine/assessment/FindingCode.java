@@ -7,7 +7,13 @@ public enum FindingCode {
     SWITCHOVER_UNFINISHED(Health.CRITICAL, "run `mirrorctl switchover %s` again, with the same options"),
     RPO_EXCEEDED(
             Health.CRITICAL,
-            "restore replication, or fail back if the mirror was failed over. Only if it was not, you can give up the limit: run `mirrorctl rpo release %s --force` on the source"),
+            "restore replication, or fail back if the mirror was failed over. Only if it was not, you can give up the limit: run `mirrorctl rpo release %s` on the destination or, if that cluster is lost, with --force on the source"),
+    RPO_RELEASED(
+            Health.CRITICAL,
+            "restore replication, which enforces the limit again. If the mirror was failed over, both clusters accept writes: run `mirrorctl failback %s`"),
+    RPO_ORPHANED(
+            Health.CRITICAL,
+            "`mirrorctl list` on the source names the limit's destination. If that was rebuilt or is lost, and was not failed over, run `mirrorctl rpo release %s --force` on the source"),
     PARTITION_FAILED(Health.CRITICAL, "run `mirrorctl describe %s --failed`"),
     TOPIC_MISSING(Health.CRITICAL, "follow the advice of `mirrorctl describe %s` for each topic, or exclude it"),
     REPLICA_DIFFERS(Health.CRITICAL, "run `mirrorctl verify %s`"),

@@ -2,6 +2,7 @@
 package io.kmirrord.statemachine.assessment;
 
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
@@ -24,6 +25,10 @@ public final class MirrorReports {
             FindingCode.DRILL_RUNNING,
             RpoEvidence.EXCEEDED,
             FindingCode.RPO_EXCEEDED,
+            RpoEvidence.RELEASED,
+            FindingCode.RPO_RELEASED,
+            RpoEvidence.ORPHANED,
+            FindingCode.RPO_ORPHANED,
             RpoEvidence.AT_RISK,
             FindingCode.RPO_AT_RISK,
             RpoEvidence.NOT_IN_FORCE,
@@ -31,8 +36,12 @@ public final class MirrorReports {
 
     private MirrorReports() {}
 
-    /** Returns the newest report of each subject. A switchover away from this cluster counts for the mirrors that had its topics. */
-    public static Map<String, RecordValue.SyncReport> of(StateView view, String mirror) {
+    /** Returns the newest report of each subject. A switchover away from this cluster counts for the mirrors that had its topics.
+     *
+     * @param rpo the rule of each running topic that should have an RPO limit
+     */
+    public static Map<String, RecordValue.SyncReport> of(
+            StateView view, String mirror, Map<String, RpoPolicy.Rule> rpo) {
         Map<String, RecordValue.SyncReport> reports = new TreeMap<>(view.newestSyncReports(mirror));
         add(
                 reports,
@@ -47,7 +56,7 @@ public final class MirrorReports {
                 view.drilled(mirror).stream()
                         .map(topic -> new Skipped("topic", topic, "DRILL", "is stopped for a drill"))
                         .toList());
-        RpoEvidence.items(view, mirror).forEach((subject, items) -> add(reports, subject, items));
+        RpoEvidence.items(view, mirror, rpo).forEach((subject, items) -> add(reports, subject, items));
         return reports;
     }
 
@@ -90,9 +99,11 @@ public final class MirrorReports {
         return SyncFindings.ofReports(operations, false);
     }
 
-    /** Returns what to do about a finding of a mirror, as a clause. An unfinished switchover has its own command line. */
+    /** Returns what to do about a finding of a mirror, as a clause. An unfinished switchover and an orphaned limit have their own command lines. */
     public static String remedy(Finding finding, Evidence evidence, String mirror) {
-        String recorded = Stream.ofNullable(evidence.reports().get(UnfinishedSwitchover.SUBJECT))
+        String subject =
+                finding.code() == FindingCode.RPO_ORPHANED ? RpoEvidence.ORPHANED : UnfinishedSwitchover.SUBJECT;
+        String recorded = Stream.ofNullable(evidence.reports().get(subject))
                 .flatMap(report -> report.skipped().stream())
                 .filter(item -> item.reason().equals(finding.reason()))
                 .map(Skipped::text)

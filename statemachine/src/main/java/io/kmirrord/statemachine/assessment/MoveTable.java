@@ -103,7 +103,7 @@ public final class MoveTable {
             case DAEMON_DOWN, MIN_ISR_UNKNOWN -> MoveRule.WEAKER;
             case DISCOVERY_STALE, SYNC_STALE, SYNC_UNKNOWN -> MoveRule.STALE;
             case LAGGING, YIELDING, LAG_UNKNOWN -> MoveRule.LAG;
-            case RPO_EXCEEDED, RPO_AT_RISK, RPO_NOT_IN_FORCE -> MoveRule.RPO;
+            case RPO_EXCEEDED, RPO_RELEASED, RPO_ORPHANED, RPO_AT_RISK, RPO_NOT_IN_FORCE -> MoveRule.RPO;
             case NO_RECOVERY_POINT, OLD_RECOVERY_POINT -> MoveRule.RECOVERY_POINT;
         };
     }

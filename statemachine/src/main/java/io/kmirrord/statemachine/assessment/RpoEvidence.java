@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.RpoReport;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
@@ -18,9 +19,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** Decides which RPO limits are in force, and derives the findings about them. Pure; to be called on the view's thread. */
 public final class RpoEvidence {
+    /** Subject of the coordinator's report of the source's limits that no mirror confirms. */
+    public static final String ORPHANED = "rpo-orphaned";
+
+    static final String RELEASED = "rpo-released";
     static final String EXCEEDED = "rpo-exceeded";
     static final String AT_RISK = "rpo-at-risk";
     static final String NOT_IN_FORCE = "rpo-not-in-force";
@@ -41,8 +47,8 @@ public final class RpoEvidence {
                             && limit.topicId().equals(now.topicId()))
                     .isEmpty()) {
                 reasons.put(topic, "RESTARTED");
-            } else if (!limit.proven()) {
-                reasons.put(topic, "NOT_PROVEN");
+            } else if (!limit.hasProof()) {
+                reasons.put(topic, limit.pending() ? "CATCHING_UP" : "NOT_PROVEN");
             } else if (discontinuities.getOrDefault(limit.topicId(), 0L) != limit.discontinuities()) {
                 reasons.put(topic, "GAP_OR_TRUNCATION");
             }
@@ -65,26 +71,45 @@ public final class RpoEvidence {
         return sums;
     }
 
-    /** Returns the items of a destination's findings, by subject. The source of a stopped topic is meant to be closed. */
-    static Map<String, List<Skipped>> items(StateView view, String mirror) {
-        Set<String> running = new HashSet<>(view.rpoLimits(mirror).keySet());
+    /**
+     * Returns the items of a destination's findings, by subject. The source of a stopped topic is meant to be closed.
+     *
+     * @param wanted the rule of each running topic that should have a limit
+     */
+    static Map<String, List<Skipped>> items(StateView view, String mirror, Map<String, RpoPolicy.Rule> wanted) {
+        Map<String, RpoLimit> limits = view.rpoLimits(mirror);
+        Set<String> running = new HashSet<>(limits.keySet());
         running.removeIf(topic -> view.desired(mirror, topic)
                 .filter(now -> now.state() != Desired.STOPPED)
                 .isEmpty());
+        running.addAll(wanted.keySet());
         Map<String, List<Skipped>> items = new HashMap<>();
         if (running.isEmpty()) {
             return items;
         }
-        lapsed(view, mirror)
-                .forEach((topic, reason) -> items.computeIfAbsent(NOT_IN_FORCE, key -> new ArrayList<>())
-                        .add(new Skipped("topic", topic, reason, "has an RPO limit that is not in force")));
+        Map<String, String> reasons = lapsed(view, mirror);
+        wanted.forEach((topic, rule) -> {
+            RpoLimit limit = limits.get(topic);
+            if (limit == null || limit.maxMs() != rule.maxMs() || limit.releaseAfterMs() != rule.releaseAfterMs()) {
+                reasons.putIfAbsent(topic, limit == null ? "NOT_SET" : "OTHER_LIMIT");
+            }
+        });
+        reasons.forEach((topic, reason) -> items.computeIfAbsent(NOT_IN_FORCE, key -> new ArrayList<>())
+                .add(new Skipped("topic", topic, reason, "has an RPO limit that is not in force")));
         alarms(view, false, node -> true)
                 .getOrDefault(mirror, Map.of())
-                .forEach((topic, exceeded) -> items.computeIfAbsent(
-                                exceeded ? EXCEEDED : AT_RISK, key -> new ArrayList<>())
+                .forEach((topic, code) -> items.computeIfAbsent(subject(code), key -> new ArrayList<>())
                         .add(new Skipped("topic", topic, "ON_DESTINATION", "has unconfirmed records")));
         items.values().forEach(all -> all.removeIf(item -> !running.contains(item.name())));
         return items;
+    }
+
+    private static String subject(FindingCode code) {
+        return switch (code) {
+            case RPO_EXCEEDED -> EXCEEDED;
+            case RPO_RELEASED -> RELEASED;
+            default -> AT_RISK;
+        };
     }
 
     /** Returns what some nodes report about the limits that this cluster enforces, by the name of the other cluster's mirror. */
@@ -92,9 +117,8 @@ public final class RpoEvidence {
         Map<String, List<Finding>> findings = new TreeMap<>();
         alarms(view, true, nodes).forEach((mirror, topics) -> {
             Map<FindingCode, List<String>> names = new TreeMap<>();
-            topics.forEach((topic, exceeded) -> names.computeIfAbsent(
-                            exceeded ? FindingCode.RPO_EXCEEDED : FindingCode.RPO_AT_RISK, key -> new ArrayList<>())
-                    .add(topic));
+            topics.forEach((topic, code) ->
+                    names.computeIfAbsent(code, key -> new ArrayList<>()).add(topic));
             findings.put(
                     mirror,
                     names.entrySet().stream()
@@ -105,23 +129,50 @@ public final class RpoEvidence {
         return findings;
     }
 
-    /** Returns whether the limit is exceeded, by mirror and topic. */
-    private static Map<String, Map<String, Boolean>> alarms(StateView view, boolean onSource, IntPredicate nodes) {
+    /** Returns the limits that this cluster enforces, as each of its daemons reports them. */
+    public static List<RpoReport.Enforced> enforced(StateView view) {
+        return reports(view, true, node -> true)
+                .flatMap(report -> report.enforced().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the mirror of each topic whose limit this cluster enforces without recent confirmations. */
+    public static Map<String, String> unconfirmed(StateView view) {
+        Map<String, String> mirrors = new TreeMap<>();
+        alarms(view, true, node -> true)
+                .forEach((mirror, topics) -> topics.keySet().forEach(topic -> mirrors.put(topic, mirror)));
+        enforced(view).forEach(limit -> limit.unconfirmed().forEach(topic -> mirrors.put(topic, limit.mirror())));
+        return mirrors;
+    }
+
+    /** Returns the most urgent finding, by mirror and topic. */
+    private static Map<String, Map<String, FindingCode>> alarms(StateView view, boolean onSource, IntPredicate nodes) {
+        Map<String, Map<String, FindingCode>> alarms = new HashMap<>();
+        reports(view, onSource, nodes)
+                .flatMap(report -> report.alarms().stream())
+                .forEach(alarm -> alarms.computeIfAbsent(alarm.mirror(), key -> new TreeMap<>())
+                        .merge(alarm.topic(), code(alarm), (one, two) -> one.compareTo(two) <= 0 ? one : two));
+        return alarms;
+    }
+
+    private static FindingCode code(RpoReport.Alarm alarm) {
+        if (alarm.exceeded()) {
+            return FindingCode.RPO_EXCEEDED;
+        }
+        return alarm.released() ? FindingCode.RPO_RELEASED : FindingCode.RPO_AT_RISK;
+    }
+
+    private static Stream<RpoReport> reports(StateView view, boolean onSource, IntPredicate nodes) {
         Map<Integer, RecordValue.Heartbeat> heartbeats = view.heartbeats();
         heartbeats.keySet().removeIf(node -> !nodes.test(node));
         long newestMs = heartbeats.values().stream()
                 .mapToLong(RecordValue.Heartbeat::atMs)
                 .max()
                 .orElse(0);
-        Map<String, Map<String, Boolean>> alarms = new HashMap<>();
-        heartbeats.forEach((node, heartbeat) -> {
-            if (newestMs - heartbeat.atMs() < SILENT_MS
-                    && view.get(new RecordKey.RpoReport(node, onSource)).orElse(null) instanceof RpoReport report) {
-                report.alarms()
-                        .forEach(alarm -> alarms.computeIfAbsent(alarm.mirror(), key -> new TreeMap<>())
-                                .merge(alarm.topic(), alarm.exceeded(), Boolean::logicalOr));
-            }
-        });
-        return alarms;
+        return heartbeats.entrySet().stream()
+                .filter(one -> newestMs - one.getValue().atMs() < SILENT_MS)
+                .flatMap(one -> view.get(new RecordKey.RpoReport(one.getKey(), onSource)).stream())
+                .map(RpoReport.class::cast);
     }
 }

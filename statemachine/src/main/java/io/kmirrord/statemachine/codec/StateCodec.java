@@ -342,6 +342,23 @@ public final class StateCodec {
             value.putIfAbsent("moved", MAPPER.createArrayNode());
         }
         supplyAddedToSyncs(value);
+        supplyAddedToRpo(value);
+    }
+
+    private static void supplyAddedToRpo(ObjectNode value) {
+        if (value.has("proven")) {
+            value.putIfAbsent("releaseAfterMs", LongNode.valueOf(0));
+            value.putIfAbsent("provenUntilRelease", BooleanNode.FALSE);
+            value.putIfAbsent("pending", BooleanNode.FALSE);
+        }
+        if (value.path("alarms") instanceof ArrayNode alarms) {
+            value.putIfAbsent("enforced", MAPPER.createArrayNode());
+            for (JsonNode alarm : alarms) {
+                if (alarm instanceof ObjectNode one) {
+                    one.putIfAbsent("released", BooleanNode.FALSE);
+                }
+            }
+        }
     }
 
     private static void supplyAddedToMoves(ObjectNode value) {

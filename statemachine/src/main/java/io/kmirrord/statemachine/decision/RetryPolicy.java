@@ -21,6 +21,14 @@ public record RetryPolicy(long initialMs, long maxMs, int maxAttempts, double ji
         }
     }
 
+    /** Returns the policy with a lower maximum delay. The default number of attempts grows, so that they last as long. */
+    public RetryPolicy within(long longestMs) {
+        long cappedMs = Math.min(maxMs, longestMs);
+        long attempts = maxAttempts == DEFAULT.maxAttempts ? maxAttempts * (maxMs / cappedMs) : maxAttempts;
+        return new RetryPolicy(
+                Math.min(initialMs, cappedMs), cappedMs, (int) Math.min(Integer.MAX_VALUE, attempts), jitter);
+    }
+
     /** Returns whether attempt n (from 1) may be retried without an operator. */
     public boolean allows(int attempt) {
         return attempt <= maxAttempts;

@@ -223,7 +223,7 @@ public sealed interface DaemonRequest extends RecordValue {
      * Write an RPO limit on its source, and wait until the node applies it. If there are no topics, the details of the outcome
      * have {@link #ATTEMPT}, and each limit of the mirror with its topics as {@code id=name,...}.
      *
-     * @param limit in its stored form
+     * @param limit in its stored form; an enforced one without principals keeps the stored principals
      */
     record RpoRequest(int nodeId, List<UUID> topicIds, String limit, long expiresMs) implements NodeRequest {
         /** Key among the outcome's details: the highest attempt of all limits. */
@@ -262,6 +262,13 @@ public sealed interface DaemonRequest extends RecordValue {
     record RpoCheck(int nodeId, long attempt, boolean enforced, long expiresMs) implements NodeRequest {
         /** Not a valid topic name. */
         public static final String TRANSACTIONAL = "with transactions";
+
+        /** In place of an attempt: report, by {@link #key}, the partitions that cannot have released their limit automatically. */
+        public static final long UNRELEASED = -1;
+
+        public static String key(String topic, long attempt) {
+            return topic + "@" + attempt;
+        }
     }
 
     /**

@@ -107,6 +107,12 @@ public sealed interface RecordKey {
     /** The RPO limit of a topic, on the destination. Only {@code mirrorctl} records it as proven; a daemon can withdraw that. */
     record RpoLimit(String mirror, String topic) implements OfMirror {}
 
+    /** The RPO limits that a mirror's topics should have. Written by {@code mirrorctl}. */
+    record RpoPolicy(String mirror) implements OfMirror {}
+
+    /** A node's evidence for a mirror's pending RPO limits. */
+    record RpoProof(String mirror, int nodeId) implements OfMirror {}
+
     /** The RPO limits that a node's daemon sees at risk, as part of their source or of their destination. */
     record RpoReport(int nodeId, boolean onSource) implements RecordKey {}
 

@@ -27,6 +27,8 @@ final class RecordTypes {
             entry(RecordKey.Verification.class, RecordValue.Verification.class),
             entry(RecordKey.Drill.class, RecordValue.Drill.class),
             entry(RecordKey.RpoLimit.class, RpoLimit.class),
+            entry(RecordKey.RpoPolicy.class, RpoPolicy.class),
+            entry(RecordKey.RpoProof.class, RpoProof.class),
             entry(RecordKey.RpoReport.class, RpoReport.class),
             entry(RecordKey.Heartbeat.class, RecordValue.Heartbeat.class));
 

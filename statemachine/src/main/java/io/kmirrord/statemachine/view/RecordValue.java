@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Value of a record of {@code __mirror_state}. Immutable. Component names are those of the JSON. */
 public sealed interface RecordValue
         permits DaemonRequest,
-                RpoLimit,
-                RpoReport,
+                RpoValue,
                 RecordValue.Dated,
                 RecordValue.Revised,
                 RecordValue.Magic,

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -295,7 +296,17 @@ public final class StateView {
         Map<String, RpoLimit> found = new TreeMap<>();
         ofMirror(mirror, RecordKey.RpoLimit.class, RpoLimit.class)
                 .forEach((key, limit) -> found.put(key.topic(), limit));
+        if (found.values().stream().anyMatch(RpoLimit::pending)) {
+            Collection<RpoProof> proofs = rpoProofs(mirror).values();
+            found.replaceAll((topic, limit) -> limit.after(proofs.stream()
+                    .flatMap(proof -> Stream.ofNullable(proof.topics().get(topic)))
+                    .toList()));
+        }
         return found;
+    }
+
+    public Map<RecordKey.RpoProof, RpoProof> rpoProofs(String mirror) {
+        return ofMirror(mirror, RecordKey.RpoProof.class, RpoProof.class);
     }
 
     /** Returns the recorded operations under a mirror's name. */

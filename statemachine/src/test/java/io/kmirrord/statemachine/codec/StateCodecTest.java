@@ -32,6 +32,8 @@ import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoPolicy;
+import io.kmirrord.statemachine.view.RpoProof;
 import io.kmirrord.statemachine.view.RpoReport;
 import io.kmirrord.statemachine.view.Shrink;
 import io.kmirrord.statemachine.view.Skipped;
@@ -296,7 +298,11 @@ final class StateCodecTest {
                 new StateRecord(
                         new RecordKey.Request("west", "check-1"),
                         new DaemonRequest.WriteCheck(2, Map.of(new UUID(1, 2), Map.of(3, 1_200L)), 9)),
-                new StateRecord(new RecordKey.Request("west", "rpo-3"), new DaemonRequest.RpoCheck(2, 5, true, 9)));
+                new StateRecord(new RecordKey.Request("west", "rpo-3"), new DaemonRequest.RpoCheck(2, 5, true, 9)),
+                new RpoPolicy(List.of(new RpoPolicy.Rule("pay.*", 60_000, 600_000))).record("west"),
+                new StateRecord(
+                        new RecordKey.RpoProof("west", 2),
+                        new RpoProof(Map.of("orders", new RpoProof.Topic(5, 2, List.of(1), 0)))));
     }
 
     private String line(StateRecord record) {

@@ -12,7 +12,6 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.report.MoveFinding;
-import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -147,28 +146,6 @@ public final class ClusterPair implements AutoCloseable {
     public OlderRecords older(Direction direction) {
         return OlderRecords.of(
                 direction, starts(direction, direction.active()), starts(direction, direction.returned()));
-    }
-
-    /** Returns a warning for each mirror whose RPO limits end with the reversal. */
-    public List<String> rpoWarnings(Direction direction, ReverseMirror reverse) {
-        Set<String> reversed = new TreeSet<>(direction.topics());
-        direction.started().forEach(goal -> reversed.add(goal.topic()));
-        return of(direction.active())
-                .change(state -> state.read(view -> direction.active().mirrors().stream()
-                        .filter(one -> direction
-                                .returned()
-                                .clusterId()
-                                .equals(one.definition().sourceClusterId()))
-                        .flatMap(one -> RpoEffects.reversed(
-                                view,
-                                one.mirror(),
-                                one.topics().keySet().stream()
-                                        .filter(topic -> reversed.contains(one.sourceName(topic)))
-                                        .toList(),
-                                direction.returned().name(),
-                                reverse.name())
-                                .stream())
-                        .toList()));
     }
 
     private Map<TopicPartition, Long> starts(Direction direction, Side side) {

@@ -16,7 +16,6 @@ import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.assessment.Move;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -41,16 +40,12 @@ public record FailbackRun(
         plan.requireConsent(confirmed);
         consent.require(call, VERB, plan.steps());
         PairedCluster cluster = pair.of(plan.direction().returned());
-        List<String> warnings = pair.rpoWarnings(plan.direction(), plan.reverse());
-        return cluster.change(returned -> reverse(cluster, returned, plan, warnings, findings));
+
+        return cluster.change(returned -> reverse(cluster, returned, plan, findings));
     }
 
-    private Report reverse(
-            PairedCluster cluster,
-            Destination returned,
-            FailbackPlan plan,
-            List<String> warnings,
-            List<MoveFinding> findings) {
+    private Report reverse(PairedCluster cluster, Destination returned, FailbackPlan plan, List<MoveFinding> findings) {
+
         Reversal reversal = new Reversal(call, VERB, change, returned, plan.reverse());
         Optional<Report> failed = plan.reverse()
                 .create()
@@ -61,14 +56,13 @@ public record FailbackRun(
         if (change.waits() && !confirmConsumers && !plan.consumersInTheWay().isEmpty()) {
             awaitConsumers(cluster, returned, plan);
         }
-        return reversal.start(
+        ChangeReport started = reversal.start(
                 plan.direction(),
                 plan.divergence().written(),
                 confirmConsumers,
-                report -> plan.review(report)
-                        .with(warnings, Map.of())
-                        .withFindings(findings)
-                        .withFindings(ofReverseMirror(returned, report)));
+                report -> plan.review(report).withFindings(findings).withFindings(ofReverseMirror(returned, report)));
+
+        return new RpoReversal(call, pair, plan.direction(), plan.reverse().name(), change.timeout()).after(started);
     }
 
     private List<MoveFinding> ofReverseMirror(Destination returned, ChangeReport started) {

@@ -3,21 +3,26 @@ package io.kmirrord.cli.operation.rpo;
 
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.definitions.RpoPolicies;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Peers;
+import io.kmirrord.cli.operation.Quorum;
+import io.kmirrord.cli.operation.RpoRequests;
 import io.kmirrord.cli.operation.failback.ClusterPair;
-import io.kmirrord.cli.operation.switchover.HoldRequests.Quorum;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.RpoRules;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Releases RPO limits; with {@code force}, on the source alone. */
@@ -46,9 +52,7 @@ public final class RpoReleaseRun extends RpoRun {
                 return onBoth(pair, patterns, timeout);
             }
         }
-        if (peer.isPresent()) {
-            throw CliError.CONTRADICTION.with("--force", "--peer");
-        }
+
         try (Destination source = call.openReadable(Optional.of(call.mirror()))) {
             return onSource(new RpoRequests(call, source, "source", timeout), patterns);
         }
@@ -84,6 +88,17 @@ public final class RpoReleaseRun extends RpoRun {
                 names.add(name);
             }
         }
+        List<String> topics =
+                selected.stream().map(StateView.DesiredTopic::topic).toList();
+        topics.stream()
+                .filter(here.read(view -> RpoRules.wanted(view, call.mirror()))::containsKey)
+                .forEach(names::add);
+        requireNoOther(
+                source,
+                present,
+                stored,
+                topics.stream().map(facts::sourceName).collect(Collectors.toSet()),
+                pair.peer().name());
         if (names.isEmpty()) {
             return report(List.of(), List.of(), Map.of());
         }
@@ -97,8 +112,39 @@ public final class RpoReleaseRun extends RpoRun {
             here.write(records.keySet().stream()
                     .map(topic -> new StateRecord(new RecordKey.RpoLimit(call.mirror(), topic), null))
                     .toList());
+            editPolicy(here, policy -> RpoPolicies.release(policy, patterns, topics));
         });
         return report(steps, List.of(), Map.of("released", String.join(",", names)));
+    }
+
+    /** A success would suggest that the source accepts writes. */
+    private void requireNoOther(
+            RpoRequests source,
+            SourceLimits present,
+            List<SourceLimits.Topic> own,
+            Set<String> topics,
+            String cluster) {
+        if (!own.isEmpty()) {
+            return;
+        }
+        Map<String, String> others = source.cluster().readToEnd(RpoEvidence::unconfirmed);
+        others.values().removeIf(call.mirror()::equals);
+        present.topics().stream()
+                .filter(one -> one.limit().isEnforced())
+                .forEach(one -> others.put(one.name(), call.mirror()));
+        others.keySet().retainAll(topics);
+        if (!others.isEmpty()) {
+            throw CliError.RPO_FAILED.withRemedy(
+                    "`mirrorctl --cluster " + cluster
+                            + " list` names its destination. If that was rebuilt or is lost, and was not failed over, run `mirrorctl --cluster "
+                            + cluster + " rpo release "
+                            + others.values().iterator().next() + " --force`",
+                    VERB,
+                    call.mirror(),
+                    effect,
+                    "the source enforces the limit of another mirror or destination cluster for "
+                            + Texts.some(others.keySet()));
+        }
     }
 
     private ChangeReport onSource(RpoRequests source, TopicPatterns patterns) {
@@ -118,23 +164,33 @@ public final class RpoReleaseRun extends RpoRun {
                     "this cluster has no RPO limit of that mirror"
                             + (unmatched.isEmpty() ? "" : " for " + Texts.some(unmatched)));
         }
+        Set<String> untold =
+                stored.stream().map(one -> one.limit().destination()).collect(Collectors.toCollection(TreeSet::new));
         List<String> steps =
-                List.of("remove the RPO limit of " + Texts.some(names) + " without telling the destination (cluster "
-                        + Texts.some(stored.stream()
-                                .map(one -> one.limit().destination())
-                                .distinct()
-                                .toList())
-                        + "); if it was failed over, both clusters accept writes");
+                List.of("remove the RPO limit of " + Texts.some(names) + ", even if the destination (cluster "
+                        + Texts.some(untold) + ") cannot be told; if it was failed over, both clusters accept writes");
         consent.require(call, VERB, steps);
         recorded(source.cluster(), names, Map.of(), () -> {
             effect = "the source may still enforce the limit";
+            untold.removeIf(destination -> Peers.ifReachable(call, peer, destination, state -> withdraw(state, stored))
+                    .orElse(false));
             release(source, present, stored);
         });
         return report(
                 steps,
                 List.of(
-                        "warning: until the destination reaches this cluster again, a failover reports a bound that does not hold"),
+                        untold.isEmpty()
+                                ? "the destination was told, so a failover states no bound"
+                                : "warning: the destination was not told. Until it reaches this cluster again, disregard the bound that a failover states"),
                 Map.of("released", String.join(",", names)));
+    }
+
+    private boolean withdraw(Destination destination, List<SourceLimits.Topic> stored) {
+        Set<UUID> ids = stored.stream().map(SourceLimits.Topic::id).collect(Collectors.toSet());
+        Map<String, RpoLimit> records = destination.readToEnd(view -> view.rpoLimits(call.mirror()));
+        records.values().removeIf(record -> !ids.contains(record.topicId()));
+        store(destination, records, false);
+        return true;
     }
 
     /** One daemon is enough, so that a dead one cannot keep the source closed. */

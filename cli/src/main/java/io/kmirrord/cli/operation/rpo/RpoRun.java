@@ -7,14 +7,14 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.FailedException;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.failback.ClusterPair;
-import io.kmirrord.cli.operation.switchover.HoldRequests.FailedException;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.report.ChangeReport;
-import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.view.RpoLimit;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.Collection;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The steps that setting and releasing a limit share. For one thread and one use; blocks. */
 public abstract class RpoRun {
@@ -87,11 +88,15 @@ public abstract class RpoRun {
     }
 
     final void store(Destination destination, Map<String, RpoLimit> limits, boolean proven) {
-        destination.write(limits.entrySet().stream()
-                .map(one -> new StateRecord(
-                        new RecordKey.RpoLimit(call.mirror(), one.getKey()),
-                        one.getValue().withProven(proven)))
-                .toList());
+        destination.write(RpoEffects.records(call.mirror(), limits, proven));
+    }
+
+    final void editPolicy(Destination destination, UnaryOperator<RpoPolicy> edit) {
+        RpoPolicy present = destination.readToEnd(view -> RpoPolicy.of(view, call.mirror()));
+        RpoPolicy next = edit.apply(present);
+        if (!next.equals(present)) {
+            destination.write(List.of(next.record(call.mirror())));
+        }
     }
 
     /** Runs steps between the two records of the history. */

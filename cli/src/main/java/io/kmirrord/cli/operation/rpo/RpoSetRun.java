@@ -4,12 +4,14 @@ package io.kmirrord.cli.operation.rpo;
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.definitions.RpoPolicies;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.FailedException;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Quorum;
+import io.kmirrord.cli.operation.RpoRequests;
 import io.kmirrord.cli.operation.failback.ClusterPair;
-import io.kmirrord.cli.operation.switchover.HoldRequests.FailedException;
-import io.kmirrord.cli.operation.switchover.HoldRequests.Quorum;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
@@ -20,11 +22,14 @@ import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.RpoRules;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,13 +46,23 @@ import java.util.stream.Stream;
 /** Sets an RPO limit on both clusters. */
 public final class RpoSetRun extends RpoRun {
     private static final String VERB = "rpo set";
+    private static final String UNPROVEN = "the limit is not proven, but the source may enforce it";
 
-    private final long maxMs;
+    /** A raise does not need the link, so it does not wait long for it. */
+    private static final Duration PROBE_BEFORE_RAISE = Duration.ofSeconds(5);
+
+    private final Optional<RpoPolicy.Rule> given;
     private final boolean rejectTransactions;
 
-    public RpoSetRun(Invocation call, Optional<String> peer, Consent consent, long maxMs, boolean rejectTransactions) {
+    /** @param given the limit, whose pattern is ignored; empty for those of the mirror's policy */
+    public RpoSetRun(
+            Invocation call,
+            Optional<String> peer,
+            Consent consent,
+            Optional<RpoPolicy.Rule> given,
+            boolean rejectTransactions) {
         super(VERB, call, peer, consent);
-        this.maxMs = maxMs;
+        this.given = given;
         this.rejectTransactions = rejectTransactions;
     }
 
@@ -55,113 +71,229 @@ public final class RpoSetRun extends RpoRun {
         try (ClusterPair pair = new ClusterPair(call, peer)) {
             MirrorSnapshot facts = mirrorOf(pair);
             Destination here = pair.here().change(opened -> opened);
-            List<String> names = select(here, facts, patterns);
+            Map<RpoPolicy.Rule, List<String>> groups = select(here, facts, patterns);
+            List<String> names = groups.values().stream().flatMap(List::stream).toList();
             partitions(pair, facts, names);
-            RpoRequests destination = new RpoRequests(call, here, "destination", timeout);
-            destination.requireDaemons();
-            List<String> principals = destination.send(Quorum.ALL, DaemonRequest.RpoProbe::new).stream()
-                    .flatMap(outcome -> outcome.details().keySet().stream())
-                    .distinct()
-                    .sorted()
-                    .toList();
             List<String> steps = new ArrayList<>();
-            steps.add("make " + pair.peer().name() + " reject writes to " + Texts.some(names)
-                    + " whenever " + pair.here().name() + " is unreachable or lags for " + Limit.windowMs(maxMs) / 1_000
-                    + " s, until it catches up or an operator releases the limit");
-            if (maxMs == 0) {
-                steps.add("acknowledge writes to these topics only when "
-                        + pair.here().name() + " has them, and reject all transactional writes to them");
-            }
+            groups.forEach((rule, topics) -> steps.addAll(steps(pair, rule, topics)));
             consent.require(call, VERB, steps);
-            RpoRequests source = new RpoRequests(call, pair.peer().change(opened -> opened), "source", timeout);
-            source.requireDaemons();
-            SourceLimits present = source.read(Quorum.ALL);
-            Limit limit = new Limit(
-                    present.nextAttempt(call.clock().millis()),
-                    Limit.Step.OBSERVED,
-                    maxMs,
-                    call.mirror(),
-                    here.clusterId(),
-                    principals);
-            Map<String, String> details = Map.of(RpoEffects.key(maxMs), String.join(",", names));
-            recorded(
-                    here,
-                    names,
-                    details,
-                    () -> enforce(new Parties(pair, facts, source, destination), names, limit, present));
-            return report(steps, notes(here, pair.peer().name(), names, principals), details);
+            Parties parties = new Parties(
+                    pair,
+                    facts,
+                    new RpoRequests(call, pair.peer().change(opened -> opened), "source", timeout),
+                    new RpoRequests(call, here, "destination", timeout));
+            Map<String, String> details = new TreeMap<>();
+            Set<String> principals = new TreeSet<>();
+            recorded(here, names, details, () -> {
+                groups.forEach((rule, topics) -> principals.addAll(set(parties, rule, topics)));
+                given.ifPresent(rule -> editPolicy(here, policy -> RpoPolicies.set(policy, patterns, rule)));
+                Map<String, String> lapsed = here.readToEnd(view -> RpoEvidence.lapsed(view, call.mirror()));
+                groups.forEach((rule, topics) -> topics.forEach(topic -> details.merge(
+                        lapsed.containsKey(topic) ? RpoEffects.UNPROVEN : RpoEffects.key(rule.maxMs()),
+                        topic,
+                        (some, more) -> some + "," + more)));
+            });
+            return report(steps, notes(here, pair.peer().name(), groups, principals), details);
         }
     }
 
     private record Parties(ClusterPair pair, MirrorSnapshot facts, RpoRequests source, RpoRequests destination) {}
 
-    private List<String> select(Destination here, MirrorSnapshot facts, TopicPatterns patterns) {
-        List<String> names = new ArrayList<>();
+    private static List<String> steps(ClusterPair pair, RpoPolicy.Rule rule, List<String> names) {
+        List<String> steps = new ArrayList<>();
+        steps.add("make " + pair.peer().name() + " reject writes to " + Texts.some(names) + " whenever "
+                + pair.here().name() + " is unreachable or lags for " + Limit.windowMs(rule.maxMs()) / 1_000
+                + " s, until it catches up or "
+                + (rule.releaseAfterMs() > 0
+                        ? rule.releaseAfterMs() / 1_000 + " s have passed"
+                        : "an operator releases the limit"));
+        if (rule.maxMs() == 0) {
+            steps.add("acknowledge writes to these topics only when "
+                    + pair.here().name() + " has them, and reject all transactional writes to them");
+        }
+        return steps;
+    }
+
+    /** Returns the topics by their limit. */
+    private Map<RpoPolicy.Rule, List<String>> select(Destination here, MirrorSnapshot facts, TopicPatterns patterns) {
+        Map<String, RpoPolicy.Rule> wanted = here.read(view -> RpoRules.wanted(view, call.mirror()));
+        Set<String> all =
+                new TreeSet<>(here.read(view -> view.rpoLimits(call.mirror())).keySet());
+        Map<RpoPolicy.Rule, List<String>> groups = new LinkedHashMap<>();
         for (StateView.DesiredTopic topic : DesiredStatePlan.matching(facts, patterns)) {
+            RpoPolicy.Rule rule = given.orElse(wanted.get(topic.topic()));
+            if (rule == null) {
+                continue;
+            }
             if (topic.state() != Desired.MIRRORING) {
                 throw new FailedException("topic " + topic.topic() + " is " + topic.state()
                         + "; select only MIRRORING topics with --topics");
             }
-            names.add(topic.topic());
+            groups.computeIfAbsent(rule.withPattern(""), key -> new ArrayList<>())
+                    .add(topic.topic());
+            all.add(topic.topic());
         }
-        long total = Stream.concat(names.stream(), here.read(view -> view.rpoLimits(call.mirror())).keySet().stream())
-                .distinct()
-                .count();
-        if (names.isEmpty() || total > Limit.MAX_TOPICS) {
+        if (groups.isEmpty() && given.isEmpty()) {
+            throw new FailedException("the mirror's RPO policy has no limit for the selected topics; add --max");
+        }
+        if (groups.isEmpty() || all.size() > Limit.MAX_TOPICS) {
             throw new FailedException(
-                    total + " topics of the mirror would have a limit; accepted: 1 to " + Limit.MAX_TOPICS);
+                    all.size() + " topics of the mirror would have a limit; accepted: 1 to " + Limit.MAX_TOPICS);
         }
-        return names;
+        return groups;
+    }
+
+    /** Returns the principals that may now confirm; none if they were left unchanged. */
+    private List<String> set(Parties parties, RpoPolicy.Rule rule, List<String> names) {
+        String capability = rule.releaseAfterMs() > 0 ? RpoPolicy.CAPABILITY : RpoLimit.CAPABILITY;
+        Destination here = parties.destination().cluster();
+        parties.source().requireDaemons(capability);
+        SourceLimits present = parties.source().read(Quorum.ALL);
+        LongFunction<Limit> limit = attempt -> new Limit(
+                attempt,
+                Limit.Step.OBSERVED,
+                rule.maxMs(),
+                call.mirror(),
+                here.clusterId(),
+                List.of(),
+                new Limit.Terms(true, rule.releaseAfterMs(), false));
+        if (isRaise(parties, rule, names, present)) {
+            List<String> principals = principalsIfLinked(here);
+            // The very next attempt, so that a concurrent release wins whatever the clocks.
+            boolean proven = raise(
+                    parties,
+                    names,
+                    limit.apply(present.highestAttempt() + 1)
+                            .withPrincipals(principals)
+                            .at(Limit.Step.ENFORCED));
+            if (proven || principals.isEmpty()) {
+                return principals;
+            }
+            present = parties.source().read(Quorum.ALL);
+        }
+        parties.destination().requireDaemons(capability);
+        List<String> principals = parties.destination().principals();
+        enforce(
+                parties,
+                names,
+                limit.apply(present.nextAttempt(call.clock().millis())).withPrincipals(principals),
+                present);
+        return principals;
+    }
+
+    /** Returns whether every topic has an enforced limit that is not higher, and one of them a lower one. */
+    private boolean isRaise(Parties parties, RpoPolicy.Rule rule, List<String> names, SourceLimits present) {
+        Set<String> onSource = names.stream().map(parties.facts()::sourceName).collect(Collectors.toSet());
+        List<Limit> limits = present.enforced(parties.destination().cluster().clusterId()).stream()
+                .filter(one -> onSource.contains(one.name()))
+                .map(SourceLimits.Topic::limit)
+                .toList();
+        return limits.size() == names.size()
+                && limits.stream().allMatch(one -> one.maxMs() <= rule.maxMs())
+                && limits.stream().anyMatch(one -> one.maxMs() < rule.maxMs())
+                && parties.source().daemonProblem(RpoPolicy.CAPABILITY).isEmpty();
+    }
+
+    private List<String> principalsIfLinked(Destination here) {
+        try {
+            return new RpoRequests(call, here, "destination", PROBE_BEFORE_RAISE).principals();
+        } catch (FailedException e) {
+            call.note(
+                    VERB + " " + call.mirror() + ": raising the limit with its present principals: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    /** What has held under a limit holds under a higher one, so its proof is kept. Returns whether all topics have one. */
+    private boolean raise(Parties parties, List<String> names, Limit limit) {
+        Destination here = parties.destination().cluster();
+        Map<String, RpoLimit> records = records(parties, names, limit);
+        Map<String, RpoLimit> before = here.readToEnd(view -> {
+            Map<String, RpoLimit> inForce = view.rpoLimits(call.mirror());
+            inForce.keySet().removeAll(RpoEvidence.lapsed(view, call.mirror()).keySet());
+            return inForce;
+        });
+        before.values()
+                .removeIf(one -> one.maxMs() > limit.maxMs()
+                        || (one.releaseAfterMs() > 0 && limit.terms().releaseAfterMs() == 0));
+        effect = UNPROVEN;
+        store(here, records, false);
+        parties.source().put(ids(records), limit, Quorum.ALL);
+        records.keySet().retainAll(before.keySet());
+        prove(here, records);
+        effect = "the source has raised the limit";
+        return records.size() == names.size();
+    }
+
+    private Map<String, RpoLimit> records(Parties parties, List<String> names, Limit limit) {
+        Map<UUID, Long> discontinuities =
+                parties.destination().cluster().readToEnd(view -> RpoEvidence.discontinuities(view, call.mirror()));
+        Map<String, RpoLimit> records = new TreeMap<>();
+        for (String name : names) {
+            StateView.DesiredTopic topic =
+                    Objects.requireNonNull(parties.facts().topics().get(name));
+            records.put(name, RpoEffects.record(topic, limit, discontinuities.getOrDefault(topic.topicId(), 0L)));
+        }
+        return records;
+    }
+
+    /** Has the source observe the topics whose limit it does not enforce yet, and returns them. */
+    private Map<String, RpoLimit> observe(
+            RpoRequests source, Map<String, RpoLimit> records, Limit limit, SourceLimits present) {
+        if (limit.maxMs() == 0) {
+            requireNoTimeLimit(present, Set.copyOf(ids(records)));
+        }
+        Set<UUID> enforced = present.enforced(limit.destination()).stream()
+                .map(SourceLimits.Topic::id)
+                .collect(Collectors.toSet());
+        Map<String, RpoLimit> added = new TreeMap<>(records);
+        added.values().removeIf(record -> enforced.contains(record.topicId()));
+        try {
+            if (!added.isEmpty()) {
+                source.put(ids(added), limit, Quorum.ALL);
+            }
+            return added;
+        } catch (FailedException e) {
+            // Just after a reversal, the source can enforce a pending limit at any moment.
+            SourceLimits now =
+                    present.topics().stream().anyMatch(one -> one.limit().isPending())
+                            ? source.read(Quorum.ALL)
+                            : present;
+            if (now.enforced(limit.destination()).size() <= enforced.size()) {
+                throw e;
+            }
+            return observe(source, records, limit, now);
+        }
     }
 
     /** The destination claims nothing until the last step, so an interruption cannot leave a false bound. */
     private void enforce(Parties parties, List<String> names, Limit limit, SourceLimits present) {
         Destination here = parties.destination().cluster();
-        Map<UUID, Long> discontinuities = here.readToEnd(view -> RpoEvidence.discontinuities(view, call.mirror()));
-        Map<String, RpoLimit> records = new TreeMap<>();
-        for (String name : names) {
-            StateView.DesiredTopic topic =
-                    Objects.requireNonNull(parties.facts().topics().get(name));
-            UUID id = Objects.requireNonNull(topic.topicId());
-            records.put(
-                    name,
-                    new RpoLimit(
-                            id,
-                            topic.generation(),
-                            limit.attempt(),
-                            limit.maxMs(),
-                            discontinuities.getOrDefault(id, 0L),
-                            false));
-        }
-        Set<UUID> enforced = present.topics().stream()
-                .filter(one -> one.limit().isEnforced() && one.limit().belongsTo(call.mirror(), limit.destination()))
-                .map(SourceLimits.Topic::id)
-                .collect(Collectors.toSet());
-        if (limit.maxMs() == 0) {
-            requireNoTimeLimit(present, Set.copyOf(ids(records)));
-        }
-        Map<String, RpoLimit> added = new TreeMap<>(records);
-        added.values().removeIf(record -> enforced.contains(record.topicId()));
+        Map<String, RpoLimit> records = records(parties, names, limit);
+        Map<String, RpoLimit> added = observe(parties.source(), records, limit, present);
         if (!added.isEmpty()) {
-            parties.source().put(ids(added), limit, Quorum.ALL);
             effect = "the new limit is recorded, but not enforced";
             store(here, added, false);
             awaitConfirmed(parties, added.keySet(), limit);
         }
-        effect = "the limit is not proven, but the source may enforce it";
+        effect = UNPROVEN;
         store(here, records, false);
         parties.source().put(ids(records), limit.at(Limit.Step.ENFORCED), Quorum.ALL);
         awaitConfirmed(parties, names, limit.at(Limit.Step.ENFORCED));
+        prove(here, records);
+        effect = "the limit is in force";
+    }
+
+    private void prove(Destination here, Map<String, RpoLimit> records) {
         if (!here.readToEnd(view -> view.rpoLimits(call.mirror())).entrySet().containsAll(records.entrySet())) {
             throw new FailedException("a concurrent command has changed the limit");
         }
         store(here, records, true);
         Map<String, String> lapsed = here.readToEnd(view -> RpoEvidence.lapsed(view, call.mirror()));
-        lapsed.keySet().retainAll(names);
+        lapsed.keySet().retainAll(records.keySet());
         if (!lapsed.isEmpty()) {
             throw new FailedException("these topics changed while the command ran: " + Texts.some(lapsed.keySet()));
         }
-        effect = "the limit is in force";
     }
 
     /** An enforced limit changes without the observation that keeps limit 0 from breaking a transactional application. */
@@ -246,10 +378,18 @@ public final class RpoSetRun extends RpoRun {
         return partitions;
     }
 
-    private List<String> notes(Destination here, String source, List<String> names, List<String> principals) {
+    private List<String> notes(
+            Destination here, String source, Map<RpoPolicy.Rule, List<String>> groups, Set<String> principals) {
+        List<String> names = groups.values().stream().flatMap(List::stream).toList();
         List<String> notes = new ArrayList<>();
-        notes.add("if the destination is lost, the source rejects writes until you run: mirrorctl --cluster " + source
-                + " rpo release " + call.mirror() + " --force");
+        groups.keySet().stream()
+                .map(rule -> rule.releaseAfterMs() > 0
+                        ? "warning: with --release-after, the source does not stay closed after a failover, and a failover states a bound only within "
+                                + (rule.releaseAfterMs() - Limit.LEADERSHIP_MS) / 1_000 + " s of the last confirmation"
+                        : "if the destination is lost, the source rejects writes until you run: mirrorctl --cluster "
+                                + source + " rpo release " + call.mirror() + " --force")
+                .distinct()
+                .forEach(notes::add);
         Map<String, Integer> minInSync = here.minInSync(names);
         Map<String, DestinationTopic> found = here.topics(names);
         // Kafka lowers the minimum to the replication factor.
@@ -262,6 +402,15 @@ public final class RpoSetRun extends RpoRun {
             notes.add(
                     "warning: a confirmed record may be on only one destination broker, because the replication factor or min.insync.replicas is 1 or unknown for "
                             + Texts.some(fragile));
+        }
+        List<String> tight = names.stream()
+                .filter(name -> found.getOrDefault(name, DestinationTopic.HIDDEN).replicas().stream()
+                        .anyMatch(one -> one.assigned() <= minInSync.getOrDefault(name, 1)))
+                .toList();
+        if (!tight.isEmpty()) {
+            notes.add(
+                    "warning: stopping one destination broker closes the source, because the replication factor is not above min.insync.replicas for "
+                            + Texts.some(tight) + "; use 3 and 2");
         }
         if (principals.contains("User:ANONYMOUS")) {
             notes.add(

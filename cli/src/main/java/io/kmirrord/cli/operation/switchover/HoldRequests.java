@@ -8,7 +8,9 @@ import io.kmirrord.cli.failback.SourceHolds;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.operation.FailedException;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Quorum;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.cli.progress.Waiter;
@@ -29,27 +31,10 @@ import java.util.function.IntFunction;
 public record HoldRequests(Invocation call, PairedCluster source) {
     private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(30);
 
-    /** The daemons whose success is needed. */
-    public enum Quorum {
-        /** The hold must be in force on every running broker. */
-        ALL,
-        /** The controller's decision is enough, so that a dead daemon cannot keep the source closed. */
-        ANY
-    }
-
     /** The fields of a {@link DaemonRequest.HoldRequest} that are the same for all nodes. */
     public record Write(List<UUID> topicIds, Hold hold, List<String> moved, boolean force) {
         static Write of(List<UUID> topicIds, Hold hold) {
             return new Write(topicIds, hold, List.of(), false);
-        }
-    }
-
-    /** A request that did not succeed. It may have taken effect all the same. */
-    public static final class FailedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        public FailedException(String message) {
-            super(message);
         }
     }
 

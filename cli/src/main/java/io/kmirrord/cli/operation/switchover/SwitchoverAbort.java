@@ -10,10 +10,11 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.FailedException;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Quorum;
 import io.kmirrord.cli.operation.failback.ClusterPair;
 import io.kmirrord.cli.operation.failback.PairedCluster;
-import io.kmirrord.cli.operation.switchover.HoldRequests.Quorum;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.Desired;
 import java.util.ArrayList;
@@ -133,7 +134,7 @@ public record SwitchoverAbort(Invocation call, ClusterPair pair, ChangeMode chan
                     Quorum.ANY,
                     change.timeout(),
                     "run the same command again");
-        } catch (HoldRequests.FailedException e) {
+        } catch (FailedException e) {
             throw CliError.NO_ABORT.withRemedy("run the same command again", call.mirror(), e.getMessage());
         }
     }

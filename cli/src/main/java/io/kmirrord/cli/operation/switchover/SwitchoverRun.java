@@ -15,14 +15,16 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.FailedException;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.operation.Opening;
+import io.kmirrord.cli.operation.Quorum;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.operation.failback.ClusterPair;
 import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.cli.operation.failback.Reversal;
-import io.kmirrord.cli.operation.switchover.HoldRequests.Quorum;
+import io.kmirrord.cli.operation.failback.RpoReversal;
 import io.kmirrord.cli.operation.switchover.HoldRequests.Write;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
@@ -301,7 +303,7 @@ public final class SwitchoverRun {
                 requests.put(
                         Write.of(plan.topicIds(), hold.at(Hold.Step.COMMITTED)), Quorum.ANY, change.timeout(), AGAIN);
             }
-        } catch (HoldRequests.FailedException e) {
+        } catch (FailedException e) {
             problem = Optional.of(String.valueOf(e.getMessage()));
         } catch (CliException e) {
             problem = Optional.of(e.detail());
@@ -320,7 +322,7 @@ public final class SwitchoverRun {
                     Quorum.ANY,
                     change.timeout(),
                     AGAIN);
-        } catch (HoldRequests.FailedException | CliException e) {
+        } catch (FailedException | CliException e) {
             return CliError.SWITCHOVER_INCOMPLETE.with(
                     call.mirror(),
                     why + ". Reopening it failed: "
@@ -404,7 +406,7 @@ public final class SwitchoverRun {
         details.putAll(older.details());
         notes.addAll(older.notes());
         notes.addAll(reverse.notes());
-        notes.addAll(incomplete(() -> pair.rpoWarnings(planned.direction(), reverse)));
+
         notes.add(
                 clients.isEmpty()
                         ? "running clients stay on " + pair.peer().name()
@@ -420,16 +422,17 @@ public final class SwitchoverRun {
                         List.copyOf(notes),
                         details)
                 .withFindings(findings);
-        return incomplete(() -> pair.peer()
+        ChangeReport reversed = incomplete(() -> pair.peer()
                 .change(source -> new Reversal(call, VERB, change, source, reverse)
                         .start(planned.direction(), 0, false, review)));
+        return new RpoReversal(call, pair, planned.direction(), reverse.name(), change.timeout()).after(reversed);
     }
 
     /** Runs a step after the commit. The hints of other commands, such as --confirm-loss, do not apply to its failures. */
     private <T> T incomplete(Supplier<T> step) {
         try {
             return step.get();
-        } catch (HoldRequests.FailedException e) {
+        } catch (FailedException e) {
             throw CliError.SWITCHOVER_INCOMPLETE.with(call.mirror(), e.getMessage());
         } catch (CliException e) {
             throw e.error() == CliError.LOCAL_RECORDS

@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statetopic.ProgressNeed;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,7 @@ final class ServedRequests {
         List<String> types = new ArrayList<>(supported ? ALL : WITHOUT_CONSISTENT);
         types.add(ProgressNeed.SNAPSHOTS);
         types.add(RpoLimit.CAPABILITY);
+        types.add(RpoPolicy.CAPABILITY);
         types.add(MarkSettings.CAPABILITY);
         types.add(OffsetGaps.CAPABILITY);
         types.add(DaemonRequest.WriteCheck.CAPABILITY);

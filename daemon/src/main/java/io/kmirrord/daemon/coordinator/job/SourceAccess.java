@@ -32,6 +32,9 @@ public interface SourceAccess {
     /** Reads the unfinished switchovers of a mirror from its source's state topic; none if the source has no such topic. */
     CompletableFuture<List<UnfinishedSwitchover>> switchovers(String mirror);
 
+    /** Reads the mirror of each RPO limit that a mirror's source enforces without recent confirmations, by the source's topic name. */
+    CompletableFuture<Map<String, String>> unconfirmedLimits(String mirror);
+
     /** Reads the ids of the topics that a mirror's source has from this cluster, and has stopped for a drill. */
     CompletableFuture<Set<UUID>> drilled(String mirror);
 

@@ -174,6 +174,11 @@ public final class StartCheck {
         }
 
         @Override
+        public CompletableFuture<Map<String, String>> unconfirmedLimits(String mirror) {
+            return others.unconfirmedLimits(mirror);
+        }
+
+        @Override
         public CompletableFuture<Set<UUID>> drilled(String mirror) {
             return others.drilled(mirror);
         }

@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.cli.operation.rpo;
+package io.kmirrord.cli.operation;
 
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
-import io.kmirrord.cli.operation.Invocation;
-import io.kmirrord.cli.operation.Requests;
-import io.kmirrord.cli.operation.switchover.HoldRequests.FailedException;
-import io.kmirrord.cli.operation.switchover.HoldRequests.Quorum;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
-import io.kmirrord.statemachine.view.RpoLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,33 +23,44 @@ import java.util.function.BiFunction;
  *
  * @param role "source" or "destination", for messages
  */
-record RpoRequests(Invocation call, Destination cluster, String role, Duration timeout) {
+public record RpoRequests(Invocation call, Destination cluster, String role, Duration timeout) {
     private static final String INTERRUPTED = "run the command again to complete it";
 
-    /** Waits for a working daemon with this feature beside every broker. Daemons report only once a state topic exists. */
-    void requireDaemons() {
-        daemonProblem().ifPresent(problem -> call.note("waiting for the daemons of the " + role + ": " + problem));
-        waiter().until(this::daemonProblem, Optional::isEmpty).ifPresent(problem -> {
+    /** Waits for a working daemon with a capability beside every broker. Daemons report only once a state topic exists. */
+    public void requireDaemons(String capability) {
+        daemonProblem(capability)
+                .ifPresent(problem -> call.note("waiting for the daemons of the " + role + ": " + problem));
+        waiter().until(() -> daemonProblem(capability), Optional::isEmpty).ifPresent(problem -> {
             throw new FailedException("on the " + role + ", " + problem);
         });
     }
 
-    private Optional<String> daemonProblem() {
+    /** Returns why some broker has no working daemon with a capability; empty if all have one. */
+    public Optional<String> daemonProblem(String capability) {
         Heartbeats heartbeats = call.heartbeats(cluster);
         return cluster.brokers().stream()
                 .sorted()
                 .map(node -> {
                     RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
-                    return heartbeat == null || heartbeat.requests().contains(RpoLimit.CAPABILITY)
+                    return heartbeat == null || heartbeat.requests().contains(capability)
                             ? heartbeats.problem(node)
                             : "the daemon on node " + node + " has version " + heartbeat.daemonVersion()
-                                    + ", which has no RPO limits";
+                                    + ", which does not support this RPO limit";
                 })
                 .filter(problem -> !problem.isEmpty())
                 .findFirst();
     }
 
-    SourceLimits read(Quorum quorum) {
+    /** Returns the principals with which the destination's daemons reach every source broker. */
+    public List<String> principals() {
+        return send(Quorum.ALL, DaemonRequest.RpoProbe::new).stream()
+                .flatMap(outcome -> outcome.details().keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    public SourceLimits read(Quorum quorum) {
         try {
             return SourceLimits.of(
                     put(List.of(), Limit.released(0, call.mirror(), ""), quorum).get(0));
@@ -63,17 +69,17 @@ record RpoRequests(Invocation call, Destination cluster, String role, Duration t
         }
     }
 
-    List<Outcome> put(List<UUID> topicIds, Limit limit, Quorum quorum) {
+    public List<Outcome> put(List<UUID> topicIds, Limit limit, Quorum quorum) {
         return send(
                 quorum, (node, expiresMs) -> new DaemonRequest.RpoRequest(node, topicIds, limit.toText(), expiresMs));
     }
 
-    Waiter waiter() {
+    public Waiter waiter() {
         return call.waiter(cluster, timeout, INTERRUPTED);
     }
 
     /** Returns the successful outcomes, at least one. {@code request} takes the node id and the expiry. */
-    List<Outcome> send(Quorum quorum, BiFunction<Integer, Long, DaemonRequest> request) {
+    public List<Outcome> send(Quorum quorum, BiFunction<Integer, Long, DaemonRequest> request) {
         Requests requests = new Requests(call, cluster, call.mirror(), timeout, true);
         long expiresMs = requests.expiresMs();
         Set<Integer> nodes = cluster.brokers();

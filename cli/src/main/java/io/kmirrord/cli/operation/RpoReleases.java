@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoPolicy;
+import io.kmirrord.statemachine.view.RpoReport;
+import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the RPO limits that may have been released although they are recorded as proven. It runs after the topics have opened. Blocks. */
+record RpoReleases(Invocation call, Destination destination, MirrorSnapshot facts) {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** Returns the topics of a stop for which no bound may be stated. */
+    Set<String> doubted(List<PartitionResult> stopped) {
+        Map<String, RpoLimit> limits = destination.read(view -> view.rpoLimits(facts.mirror()));
+        limits.keySet().retainAll(stopped.stream().map(PartitionResult::topic).collect(Collectors.toSet()));
+        limits.values().removeIf(limit -> !limit.hasProof());
+        Set<String> doubted = new HashSet<>();
+        if (limits.values().stream().anyMatch(limit -> limit.releaseAfterMs() > 0)) {
+            Set<String> unreleased = unreleased();
+            for (PartitionResult one : stopped) {
+                RpoLimit limit = limits.get(one.topic());
+                if (limit != null
+                        && limit.releaseAfterMs() > 0
+                        && !unreleased.contains(
+                                DaemonRequest.RpoCheck.key(one.topic(), limit.attempt()) + "-" + one.partition())) {
+                    doubted.add(one.topic());
+                }
+            }
+        }
+        String source = facts.definition().sourceClusterId();
+        if (source != null && !doubted.containsAll(limits.keySet())) {
+            Set<String> ended = Peers.ifReachable(
+                            call,
+                            Optional.empty(),
+                            source,
+                            state -> state.read(view -> notEnforced(view, limits.keySet())))
+                    .orElse(Set.of());
+            doubted.addAll(ended);
+            limits.keySet().retainAll(ended);
+            withdraw(limits);
+        }
+        return doubted;
+    }
+
+    /** Asks the daemons, whose monotonic clocks have run since the last confirmations. */
+    private Set<String> unreleased() {
+        Set<String> partitions = new HashSet<>();
+        try {
+            new RpoRequests(call, destination, "destination", PATIENCE)
+                    .send(
+                            Quorum.ALL,
+                            (node, expiresMs) -> new DaemonRequest.RpoCheck(
+                                    node, DaemonRequest.RpoCheck.UNRELEASED, true, expiresMs))
+                    .forEach(outcome -> outcome.details()
+                            .forEach((key, numbers) -> Stream.of(numbers.split(",", -1))
+                                    .forEach(number -> partitions.add(key + "-" + number))));
+        } catch (FailedException | CliException e) {
+            call.note("cannot rule out an automatic release of the RPO limits: " + e.getMessage());
+        }
+        return partitions;
+    }
+
+    /** Returns the topics that the source's daemons do not list; none if their lists are missing or shortened. */
+    private Set<String> notEnforced(StateView source, Set<String> topics) {
+        List<RpoReport.Enforced> enforced = RpoEvidence.enforced(source).stream()
+                .filter(one ->
+                        one.mirror().equals(facts.mirror()) && one.destination().equals(destination.clusterId()))
+                .toList();
+        if (source.heartbeats().values().stream()
+                        .noneMatch(one -> one.requests().contains(RpoPolicy.CAPABILITY))
+                || enforced.stream().anyMatch(one -> one.count() > one.topics().size())) {
+            return Set.of();
+        }
+        return topics.stream()
+                .filter(topic -> enforced.stream().noneMatch(one -> one.topics().contains(facts.sourceName(topic))))
+                .collect(Collectors.toSet());
+    }
+
+    /** A repeated failover may no longer reach the source. */
+    private void withdraw(Map<String, RpoLimit> limits) {
+        try {
+            destination.write(RpoEffects.records(facts.mirror(), limits, false));
+        } catch (CliException e) {
+            call.note("warning: failed to record that the source has released the RPO limits: " + e.detail());
+        }
+    }
+}

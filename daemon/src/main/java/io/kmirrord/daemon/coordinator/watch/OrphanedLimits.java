@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.watch;
+
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds running topics whose source enforces an RPO limit that no destination confirms and that this mirror does not rely on, as after
+ * the destination was rebuilt. Replication is healthy, with nothing to replicate. Thread-safe; blocks.
+ */
+public record OrphanedLimits(MirrorCalls calls) implements PeriodicCheck.Work<Map<String, String>> {
+    /** Returns the running topics without a proven limit, by their names on the source. */
+    @Override
+    public Map<String, String> read(StateView view) {
+        TopicNames names = view.mirror(calls.mirror())
+                .map(definition -> TopicNames.of(definition.config()))
+                .orElse(TopicNames.SAME);
+        Map<String, RpoLimit> limits = view.rpoLimits(calls.mirror());
+        Map<String, String> topics = new HashMap<>();
+        view.topics(calls.mirror()).forEach((topic, desired) -> {
+            RpoLimit limit = limits.get(topic);
+            if (desired.state() != Desired.STOPPED && (limit == null || !limit.hasProof())) {
+                topics.put(names.source(topic).orElse(topic), topic);
+            }
+        });
+        return topics;
+    }
+
+    @Override
+    public List<Skipped> find(Map<String, String> topics) {
+        List<Skipped> found = new ArrayList<>();
+        if (!topics.isEmpty()) {
+            Calls.await(() -> calls.parts().source().unconfirmedLimits(calls.mirror()))
+                    .forEach((name, owner) -> {
+                        String topic = topics.get(name);
+                        if (topic != null) {
+                            found.add(
+                                    new Skipped("topic", topic, "UNCONFIRMED", FindingCode.RPO_ORPHANED.remedy(owner)));
+                        }
+                    });
+        }
+        return found;
+    }
+}

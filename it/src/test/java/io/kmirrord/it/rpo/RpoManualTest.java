@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.rpo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** The steps of the manual whose omission closes a source. */
+final class RpoManualTest {
+    private static String page(String name) throws IOException {
+        return Files.readString(Path.of("..", name));
+    }
+
+    @Test
+    void aDowngradeAndAnUninstallReleaseTheLimitsFirst() throws IOException {
+        assertThat(page("docs/runbooks/upgrade.md"))
+                .containsSubsequence(
+                        "## Downgrading",
+                        "| 0.4.0 |",
+                        "--release-after",
+                        "| 0.3.0 | [Release all RPO limits]",
+                        "--allow-downgrades");
+        assertThat(page("docs/runbooks/uninstall.md"))
+                .containsSubsequence("release all RPO limits", "this cluster enforces", "mirrorctl promote");
+    }
+
+    @Test
+    void onlyASourceWithoutTheBridgeCanBeUpgradedAtAnyTime() throws IOException {
+        assertThat(page("docs/runbooks/upgrade.md").lines().filter(line -> line.contains("at any time")))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("without the bridge"));
+    }
+
+    @Test
+    void theSecurityPagesSayWhoCanConfirm() throws IOException {
+        assertThat(page("SECURITY.md")).containsPattern("confirmations for RPO limits.*client listeners");
+        assertThat(page("docs/security.md")).containsPattern("confirm .* on any listener, without an ACL");
+    }
+}
