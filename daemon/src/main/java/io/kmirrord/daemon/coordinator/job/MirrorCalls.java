@@ -9,6 +9,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.TieredSupport;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -95,7 +96,7 @@ public record MirrorCalls(
         return old.isEmpty()
                 ? null
                 : new Refusal(
-                        Refusal.Code.REMOTE_STORAGE_AT_DESTINATION,
+                        RefusalCode.REMOTE_STORAGE_AT_DESTINATION,
                         "the mirror has topic.config.remote.storage.enable=true, but " + TieredSupport.text(old)
                                 + ", or remove the setting");
     }

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ public sealed interface NodeCheck {
         if (nodes.all().contains(RESERVED)) {
             return new Missing(
                     new Refusal(
-                            Refusal.Code.RESERVED_NODE_ID,
+                            RefusalCode.RESERVED_NODE_ID,
                             "a node is registered with id " + RESERVED
                                     + ", which is reserved for storing fences; give the node another id and unregister this one"));
         }
@@ -57,7 +58,7 @@ public sealed interface NodeCheck {
         return unknown
                 ? new NotYet()
                 : new Missing(new Refusal(
-                        Refusal.Code.NODES_WITHOUT_BRIDGE,
+                        RefusalCode.NODES_WITHOUT_BRIDGE,
                         missing.size() + " of " + Plural.of(nodes.all().size(), "registered node") + " "
                                 + (missing.size() == 1 ? "is" : "are")
                                 + " not protected by a linked storage bridge: " + String.join(", ", missing)

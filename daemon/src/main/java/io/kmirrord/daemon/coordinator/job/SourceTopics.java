@@ -6,6 +6,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.daemon.source.SourceViews;
 import io.kmirrord.protocol.ClusterMetadata;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
@@ -43,11 +44,11 @@ public record SourceTopics(
     }
 
     /** Returns the code for a topic that is not in {@link #topics}. */
-    public Refusal.Code code(String topic) {
+    public RefusalCode code(String topic) {
         if (conflicts.contains(topic)) {
-            return Refusal.Code.NAME_CONFLICT;
+            return RefusalCode.NAME_CONFLICT;
         }
-        return notAllowed.contains(topic) ? Refusal.Code.TOPIC_NOT_ALLOWED : Refusal.Code.NO_TOPIC;
+        return notAllowed.contains(topic) ? RefusalCode.TOPIC_NOT_ALLOWED : RefusalCode.NO_TOPIC;
     }
 
     /** Returns whether the source has another topic under the name of a mirror's topic. */

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.MoveTable;
@@ -98,7 +99,7 @@ record RecordsLeft(
     }
 
     private static boolean isGone(SourceSurvey.Topic topic) {
-        return topic.skipped() != null && topic.skipped().reason().equals(Refusal.Code.NO_TOPIC.name());
+        return topic.skipped() != null && topic.skipped().reason().equals(RefusalCode.NO_TOPIC.name());
     }
 
     boolean wasStoppedEarlier(String name) {
@@ -181,7 +182,7 @@ record RecordsLeft(
         String text = named
                 + (unmirrored && offsets > 0 ? " (at least " + Plural.of(offsets, "offset") + " on the source)" : "");
         boolean passes = why.reason().equals(SourceSurvey.DISCOVERY_PENDING)
-                || Stream.of(Refusal.Code.values())
+                || Stream.of(RefusalCode.values())
                         .anyMatch(code -> code.name().equals(why.reason()) && new Refusal(code, text).passes());
         return passes ? Obstacle.passing(text) : Obstacle.lasting(text);
     }

@@ -12,6 +12,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.LogRanges;
 import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -139,8 +140,8 @@ final class SurveyedTopics {
             return skipped(name, changed);
         }
         if (topic == null) {
-            Refusal.Code code =
-                    source.notAllowed().contains(name) ? Refusal.Code.TOPIC_NOT_ALLOWED : Refusal.Code.NO_TOPIC;
+            RefusalCode code =
+                    source.notAllowed().contains(name) ? RefusalCode.TOPIC_NOT_ALLOWED : RefusalCode.NO_TOPIC;
             String why = source.unavailable()
                     .getOrDefault(name, "it was deleted, or the mirror's principal lacks DESCRIBE on it");
             return skipped(name, code.name(), "cannot be read on the source: " + why);

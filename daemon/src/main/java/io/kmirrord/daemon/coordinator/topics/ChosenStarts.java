@@ -5,12 +5,12 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.NameList;
-import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,7 +70,7 @@ final class ChosenStarts {
         });
         if (!compacted.isEmpty()) {
             throw new RefusedException(
-                    Refusal.Code.COPIED_WHOLE,
+                    RefusalCode.COPIED_WHOLE,
                     NameList.of(compacted)
                             + ": compacted topics must be replicated in full, because an old record may be the only one for"
                             + " its key; omit them from this command with --exclude, and start them without --from");
@@ -80,7 +80,7 @@ final class ChosenStarts {
     private static LogStarts known(LogStarts answer) {
         answer.failed().forEach((partition, why) -> {
             throw new RefusedException(
-                    Refusal.Code.SOURCE_UNREACHABLE,
+                    RefusalCode.SOURCE_UNREACHABLE,
                     "cannot determine the start offset of " + partition + " on the source: " + why
                             + "; retry when the source can serve the partition");
         });

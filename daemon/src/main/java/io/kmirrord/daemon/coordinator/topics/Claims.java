@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.sync.configs.RetentionConfigs;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -87,7 +88,7 @@ public final class Claims {
 
     private static Refusal alsoClaimed(String topic, String why) {
         return new Refusal(
-                Refusal.Code.ALSO_CLAIMED,
+                RefusalCode.ALSO_CLAIMED,
                 "topic '" + topic + "' was claimed by two mirrors concurrently, and this mirror skips it for now: "
                         + why);
     }
@@ -145,7 +146,7 @@ public final class Claims {
         if (bytes > RecordSize.MAX_BYTES) {
             String size = " would have " + bytes + " bytes; accepted: at most " + RecordSize.MAX_BYTES + ". ";
             throw new RefusedException(
-                    Refusal.Code.STATE_NOT_WRITTEN,
+                    RefusalCode.STATE_NOT_WRITTEN,
                     record.key() instanceof RecordKey.MirrorTopic desired
                             ? "the desired state of topic '" + desired.topic() + "'" + size
                                     + "It holds an offset for each partition: start the topic without --from, and delete it on the destination first if it exists there and its records are not needed"

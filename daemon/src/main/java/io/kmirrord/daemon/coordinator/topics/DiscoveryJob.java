@@ -15,6 +15,7 @@ import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.view.Coordinated;
@@ -60,7 +61,7 @@ public final class DiscoveryJob {
         public List<Skipped> failures() {
             return skipped.stream()
                     .filter(one -> one.kind().equals("mirror"))
-                    .filter(one -> !one.reason().equals(Refusal.Code.NODES_UNKNOWN.name()))
+                    .filter(one -> !one.reason().equals(RefusalCode.NODES_UNKNOWN.name()))
                     .toList();
         }
     }
@@ -114,7 +115,7 @@ public final class DiscoveryJob {
         }
         claims.retries().problems().forEach((topic, why) -> {
             if (facts.own().containsKey(topic)) {
-                notes.topic(topic, new Refusal(Refusal.Code.NOT_CREATED, why));
+                notes.topic(topic, new Refusal(RefusalCode.NOT_CREATED, why));
             }
         });
         incomplete = notes.passing() ? incomplete + 1 : 0;
@@ -147,9 +148,9 @@ public final class DiscoveryJob {
             scope = StartScope.followed(facts.definition());
             settings = MirrorSettings.parse(facts.definition().config());
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(Refusal.Code.BAD_PATTERN, String.valueOf(e.getMessage()));
+            throw new RefusedException(RefusalCode.BAD_PATTERN, String.valueOf(e.getMessage()));
         } catch (SettingsException e) {
-            throw new RefusedException(Refusal.Code.BAD_SETTINGS, String.join("; ", e.problems()));
+            throw new RefusedException(RefusalCode.BAD_SETTINGS, String.join("; ", e.problems()));
         }
         source = withoutConflicts(facts, source, scope);
         Set<String> names = new TreeSet<>(facts.own().keySet());
@@ -163,7 +164,7 @@ public final class DiscoveryJob {
                     facts.own().containsKey(topic) ? null : stored.own().get(topic);
             notes.topic(
                     topic,
-                    former != null && why.code() == Refusal.Code.EXISTS_AT_DESTINATION
+                    former != null && why.code() == RefusalCode.EXISTS_AT_DESTINATION
                             ? new Refusal(
                                     why.code(), TopicIdentity.recreated(former).text())
                             : why);
@@ -177,12 +178,12 @@ public final class DiscoveryJob {
             source = SourceTopics.of(calls.source().allTopics());
         } catch (NoAnswerException e) {
             throw new RefusedException(
-                    Refusal.Code.SOURCE_UNREACHABLE, "cannot list the source's topics: " + e.getMessage());
+                    RefusalCode.SOURCE_UNREACHABLE, "cannot list the source's topics: " + e.getMessage());
         }
         String known = facts.definition().sourceClusterId();
         if (known != null && !known.equals(source.clusterId())) {
             throw new RefusedException(
-                    Refusal.Code.SOURCE_OTHER_CLUSTER,
+                    RefusalCode.SOURCE_OTHER_CLUSTER,
                     "the source reports cluster id " + source.clusterId() + "; expected: " + known
                             + ". No topics are added from that cluster");
         }
@@ -193,7 +194,7 @@ public final class DiscoveryJob {
         try {
             return NameConflicts.withoutNew(calls, facts, source, scope::means);
         } catch (NoAnswerException e) {
-            throw new RefusedException(Refusal.Code.DESTINATION_UNREADABLE, String.valueOf(e.getMessage()));
+            throw new RefusedException(RefusalCode.DESTINATION_UNREADABLE, String.valueOf(e.getMessage()));
         }
     }
 
@@ -202,7 +203,7 @@ public final class DiscoveryJob {
             return await(() -> calls.parts().destination().describe(names));
         } catch (NoAnswerException e) {
             throw new RefusedException(
-                    Refusal.Code.DESTINATION_UNREADABLE, "cannot describe the destination's topics: " + e.getMessage());
+                    RefusalCode.DESTINATION_UNREADABLE, "cannot describe the destination's topics: " + e.getMessage());
         }
     }
 }

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +19,7 @@ final class DiscoveryNotes {
 
     private final String mirror;
     private final Map<String, Refusal> topics = new HashMap<>();
-    private final Map<Refusal.Code, Refusal> whole = new HashMap<>();
+    private final Map<RefusalCode, Refusal> whole = new HashMap<>();
     private Map<String, String> logged = Map.of();
 
     DiscoveryNotes(String mirror) {

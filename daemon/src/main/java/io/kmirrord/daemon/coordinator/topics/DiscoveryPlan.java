@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -145,7 +146,7 @@ record DiscoveryPlan(
     /** Kafka's list of topics leaves out those that may not be described. */
     private static Refusal notListed(String topic) {
         return new Refusal(
-                Refusal.Code.NO_TOPIC,
+                RefusalCode.NO_TOPIC,
                 "topic '" + topic
                         + "' is not listed by the source: it was deleted, or the mirror's principal lacks DESCRIBE on"
                         + " it; grant that permission, or stop the topic");
@@ -153,7 +154,7 @@ record DiscoveryPlan(
 
     private static Refusal paused(String mirror, String topic) {
         return new Refusal(
-                Refusal.Code.NOT_STARTED,
+                RefusalCode.NOT_STARTED,
                 "topic '" + topic
                         + "' is new on the source, and does not start while the mirror is paused; run mirrorctl resume "
                         + mirror + ", or exclude it");
@@ -161,7 +162,7 @@ record DiscoveryPlan(
 
     private static Refusal narrower(SourceTopic topic, DestinationAccess.Topic there) {
         return new Refusal(
-                Refusal.Code.PARTITIONS_NOT_ADDED,
+                RefusalCode.PARTITIONS_NOT_ADDED,
                 "topic '" + topic.name() + "' has " + topic.partitions().size() + " partitions on the source and "
                         + there.partitions().size() + " on the destination, because it is paused; resume it");
     }
@@ -169,7 +170,7 @@ record DiscoveryPlan(
     /** Mirroring over local data is for an operator to ask for. */
     private static Refusal existsHere(String topic) {
         return new Refusal(
-                Refusal.Code.EXISTS_AT_DESTINATION,
+                RefusalCode.EXISTS_AT_DESTINATION,
                 "topic '" + topic
                         + "' exists on the destination and was never part of the mirror; start it by name, or exclude it");
     }

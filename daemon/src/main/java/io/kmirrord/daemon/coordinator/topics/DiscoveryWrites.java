@@ -11,6 +11,7 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -48,7 +49,7 @@ record DiscoveryWrites(
         }
         String missing = missingNodes();
         if (missing != null) {
-            notes.whole(new Refusal(Refusal.Code.NODES_UNKNOWN, "new topics and partitions are postponed: " + missing));
+            notes.whole(new Refusal(RefusalCode.NODES_UNKNOWN, "new topics and partitions are postponed: " + missing));
             return new DiscoveryJob.Found(List.of(), List.of(), stopped, List.of());
         }
         List<String> grown = grow();
@@ -108,7 +109,7 @@ record DiscoveryWrites(
                 notes.topic(
                         topic,
                         new Refusal(
-                                Refusal.Code.PARTITIONS_NOT_ADDED,
+                                RefusalCode.PARTITIONS_NOT_ADDED,
                                 "cannot increase the partition count to " + partitions + ": "
                                         + DaemonsPrincipal.refusal(e.reason(), "ALTER on topic " + topic)));
             }
@@ -127,7 +128,7 @@ record DiscoveryWrites(
         SourceConfigs configs =
                 SourceConfigs.read(calls, settings.configs(), all).withReplicas(calls, facts.definition(), settings);
         configs.failed()
-                .forEach((topic, why) -> notes.topic(topic, new Refusal(Refusal.Code.SOURCE_CONFIGS_UNREADABLE, why)));
+                .forEach((topic, why) -> notes.topic(topic, new Refusal(RefusalCode.SOURCE_CONFIGS_UNREADABLE, why)));
         long now = calls.nowMs();
         long generation = Math.max(now, facts.highestGeneration() + 1);
         DaemonRequest.StartRequest found = new DaemonRequest.StartRequest(
@@ -179,6 +180,6 @@ record DiscoveryWrites(
     }
 
     private void notWritten(NoAnswerException problem) {
-        notes.whole(new Refusal(Refusal.Code.STATE_NOT_WRITTEN, String.valueOf(problem.getMessage())));
+        notes.whole(new Refusal(RefusalCode.STATE_NOT_WRITTEN, String.valueOf(problem.getMessage())));
     }
 }

@@ -6,13 +6,13 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.NameList;
-import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.StateView;
@@ -115,7 +115,7 @@ final class LocalSurvey {
                 });
         if (!uploaded.isEmpty()) {
             throw new RefusedException(
-                    Refusal.Code.UPLOADED_DATA,
+                    RefusalCode.UPLOADED_DATA,
                     "the records to truncate in " + NameList.of(uploaded) + " are in tiered storage, which Kafka cannot"
                             + " truncate; select the other topics, and replicate these from scratch as in docs/tiered-storage.md");
         }

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -67,7 +68,7 @@ public final class MovedTopics {
     static @Nullable Refusal nothingElse(MirrorFacts facts, StartPlan plan) {
         return facts.isOver() && plan.start().isEmpty() && !plan.moved().isEmpty()
                 ? new Refusal(
-                        Refusal.Code.NO_TOPIC,
+                        RefusalCode.NO_TOPIC,
                         "no topic can start, because the destination has taken over " + NameList.of(plan.moved())
                                 + "; only if their applications use the source, start them with --topics")
                 : null;

@@ -9,6 +9,7 @@ import io.kmirrord.daemon.coordinator.job.DownNodes;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.decision.ProducerIdRange;
 import io.kmirrord.statemachine.settings.Plural;
 import java.time.Duration;
@@ -94,7 +95,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
                     .orTimeout(within.toMillis(), TimeUnit.MILLISECONDS));
         } catch (NoAnswerException e) {
             throw new RefusedException(
-                    Refusal.Code.PRODUCER_IDS_NOT_RESERVED,
+                    RefusalCode.PRODUCER_IDS_NOT_RESERVED,
                     "cannot reserve producer ids: "
                             + (e.reason() instanceof TimeoutException
                                     ? "no active controller responded within " + within.toMillis() + " ms"
@@ -114,7 +115,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
         }
         if (report.undrained().values().stream().anyMatch(why -> why.unauthorized())) {
             throw new RefusedException(
-                    Refusal.Code.PRODUCER_IDS_UNAUTHORIZED,
+                    RefusalCode.PRODUCER_IDS_UNAUTHORIZED,
                     "the daemons' principal is not authorized to request producer ids: " + report.text()
                             + ". Grant it IdempotentWrite on the cluster with kafka-acls --add --allow-principal User:NAME"
                             + " --operation IdempotentWrite --cluster, then retry the start");
@@ -132,7 +133,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
     }
 
     private static RefusedException notDrained(String text, boolean untilDown) {
-        return new RefusedException(new Refusal(Refusal.Code.PRODUCER_IDS_NOT_DRAINED, text, untilDown));
+        return new RefusedException(new Refusal(RefusalCode.PRODUCER_IDS_NOT_DRAINED, text, untilDown));
     }
 
     private Duration atMost(Duration patience) {

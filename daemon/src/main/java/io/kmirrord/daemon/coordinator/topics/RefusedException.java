@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.statemachine.RefusalCode;
 import java.util.Map;
 
 /** Ends a job with a reason that is reported to the operator. */
@@ -22,7 +23,7 @@ final class RefusedException extends RuntimeException {
         this.details = details;
     }
 
-    RefusedException(Refusal.Code code, String text) {
+    RefusedException(RefusalCode code, String text) {
         this(new Refusal(code, text));
     }
 

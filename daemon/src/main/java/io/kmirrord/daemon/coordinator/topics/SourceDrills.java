@@ -6,6 +6,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class SourceDrills {
                 refused.put(
                         name,
                         new Refusal(
-                                Refusal.Code.IN_ANOTHER_MIRROR,
+                                RefusalCode.IN_ANOTHER_MIRROR,
                                 "topic '" + name
                                         + "' is stopped on the source for a drill of its mirror from this cluster; run"
                                         + " mirrorctl end-drill on the source"));

@@ -6,6 +6,7 @@ import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.groups.TruncatedReaders;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +75,7 @@ record StartConsent(LocalRecords local, TruncatedReaders groups) {
             steps.add("stop those consumers or pass --confirm-consumers");
         }
         return new Refusal(
-                records ? Refusal.Code.LOCAL_RECORDS : Refusal.Code.ACTIVE_CONSUMERS,
+                records ? RefusalCode.LOCAL_RECORDS : RefusalCode.ACTIVE_CONSUMERS,
                 String.join("; ", causes) + ". " + condition(mirror) + String.join(", and ", steps));
     }
 

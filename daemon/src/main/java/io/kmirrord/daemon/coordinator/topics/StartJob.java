@@ -18,6 +18,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.RaisedRetention;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.SourceSettings;
@@ -53,8 +54,7 @@ public final class StartJob {
     /** Time that a start needs for its last checks and writes. */
     private static final Duration TO_BEGIN = Duration.ofSeconds(30);
 
-    private static final Set<Refusal.Code> UNCONFIRMED =
-            Set.of(Refusal.Code.LOCAL_RECORDS, Refusal.Code.ACTIVE_CONSUMERS);
+    private static final Set<RefusalCode> UNCONFIRMED = Set.of(RefusalCode.LOCAL_RECORDS, RefusalCode.ACTIVE_CONSUMERS);
 
     private final MirrorCalls calls;
     private final Claims claims;
@@ -221,15 +221,15 @@ public final class StartJob {
             StartScope scope = StartScope.of(facts.definition(), request);
             if (scope.isEmpty()) {
                 throw new RefusedException(
-                        Refusal.Code.NO_PATTERN,
+                        RefusalCode.NO_PATTERN,
                         "mirror '" + calls.mirror()
                                 + "' has no topics yet; specify topic names or a pattern such as 'orders-.*'");
             }
             return new Start(key, request, facts, settings, scope);
         } catch (SettingsException e) {
-            throw new RefusedException(Refusal.Code.BAD_SETTINGS, String.join("; ", e.problems()));
+            throw new RefusedException(RefusalCode.BAD_SETTINGS, String.join("; ", e.problems()));
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(Refusal.Code.BAD_PATTERN, String.valueOf(e.getMessage()));
+            throw new RefusedException(RefusalCode.BAD_PATTERN, String.valueOf(e.getMessage()));
         }
     }
 
@@ -245,7 +245,7 @@ public final class StartJob {
         } catch (NoAnswerException e) {
             if (e.reason() instanceof AuthorizationException) {
                 throw new RefusedException(
-                        Refusal.Code.DESTINATION_UNAUTHORIZED,
+                        RefusalCode.DESTINATION_UNAUTHORIZED,
                         "cannot list the destination's nodes: "
                                 + DaemonsPrincipal.refusal(e.reason(), "DESCRIBE on the cluster"));
             }
@@ -258,7 +258,7 @@ public final class StartJob {
         if (check instanceof NodeCheck.NotYet) {
             throw expiresWithin(CHECK_AGAIN, request)
                     ? new RefusedException(
-                            Refusal.Code.NODES_UNKNOWN,
+                            RefusalCode.NODES_UNKNOWN,
                             "the coordinator has not received a heartbeat from every daemon yet; retry in a few seconds")
                     : new NotYetException();
         }
@@ -274,7 +274,7 @@ public final class StartJob {
                 throw new NotYetException();
             }
             throw new RefusedException(
-                    Refusal.Code.SOURCE_UNREACHABLE,
+                    RefusalCode.SOURCE_UNREACHABLE,
                     "cannot list the source topics of mirror '" + calls.mirror() + "': " + e.getMessage() + "; check "
                             + SourceSettings.WHERE + ", the network and the credentials in the source profile");
         }
@@ -336,7 +336,7 @@ public final class StartJob {
     private static StartReport report(Start start, StartPlan plan, Map<String, String> failed) {
         StartReport report = new StartReport(start.request(), plan, failed);
         if (report.nothingStarts() && !report.done()) {
-            throw new RefusedException(Refusal.Code.NOT_CREATED, report.message());
+            throw new RefusedException(RefusalCode.NOT_CREATED, report.message());
         }
         return report;
     }
@@ -433,7 +433,7 @@ public final class StartJob {
         return calls.facts()
                 .filter(newest -> start.begun() || newest.starts().containsKey(start.key()))
                 .orElseThrow(() -> new RefusedException(
-                        Refusal.Code.WITHDRAWN, "the request expired or was cancelled by a stop; nothing was started"));
+                        RefusalCode.WITHDRAWN, "the request expired or was cancelled by a stop; nothing was started"));
     }
 
     /** A copy that goes on began where it was let begin. */

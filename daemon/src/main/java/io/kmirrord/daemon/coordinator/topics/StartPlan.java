@@ -8,6 +8,7 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
@@ -70,7 +71,7 @@ record StartPlan(
         String known = facts.definition().sourceClusterId();
         if (known != null && !known.equals(source.clusterId())) {
             return refuse(
-                    Refusal.Code.SOURCE_OTHER_CLUSTER,
+                    RefusalCode.SOURCE_OTHER_CLUSTER,
                     "the source reports cluster id " + source.clusterId() + ", but mirror '" + facts.mirror()
                             + "' was created for " + known + "; correct " + SourceSettings.WHERE
                             + ", or create another mirror");
@@ -127,13 +128,13 @@ record StartPlan(
         return own != null && own.desired().state() != Desired.STOPPED;
     }
 
-    private static Decision refuse(Refusal.Code code, String text) {
+    private static Decision refuse(RefusalCode code, String text) {
         return new Decision(null, new Refusal(code, text));
     }
 
     private static Refusal secondStart(String topic, DesiredTopic own) {
         return new Refusal(
-                Refusal.Code.SECOND_START,
+                RefusalCode.SECOND_START,
                 "topic '" + topic + "' was already started in generation "
                         + own.desired().generation() + ", and its desired state is "
                         + own.desired().state()
@@ -142,7 +143,7 @@ record StartPlan(
 
     private static Refusal overtaken(String topic, DesiredTopic own, StartRequest request) {
         return new Refusal(
-                Refusal.Code.GENERATION_OVERTAKEN,
+                RefusalCode.GENERATION_OVERTAKEN,
                 "topic '" + topic + "' is now in generation " + own.desired().generation()
                         + ", but the request is for generation " + request.generation() + "; retry the start");
     }
@@ -159,13 +160,13 @@ record StartPlan(
     private static Refusal nothing(StartScope scope, List<String> skipped, Map<String, Refusal> refused) {
         if (!skipped.isEmpty()) {
             return new Refusal(
-                    Refusal.Code.SECOND_START,
+                    RefusalCode.SECOND_START,
                     Plural.of(skipped.size(), "matching topic was", "matching topics were") + " already started: "
                             + NameList.of(skipped) + "; to start a new generation of a topic, stop it first");
         }
         return refused.isEmpty()
                 ? new Refusal(
-                        Refusal.Code.NO_TOPIC,
+                        RefusalCode.NO_TOPIC,
                         "no topic on the source matches " + scope
                                 + ", and a mirror whose topics are all stopped does not wait for new topics; retry when a"
                                 + " matching topic exists")

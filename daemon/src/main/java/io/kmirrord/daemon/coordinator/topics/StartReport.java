@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.NameList;
-import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.LinkedHashMap;
@@ -142,7 +142,7 @@ final class StartReport {
             details.put("left stopped", NameList.of(moved));
         }
         if (!done()) {
-            details.put("code", Refusal.Code.NOT_CREATED.name());
+            details.put("code", RefusalCode.NOT_CREATED.name());
         }
         return details;
     }

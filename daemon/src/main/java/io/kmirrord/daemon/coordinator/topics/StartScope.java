@@ -5,6 +5,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
@@ -134,27 +135,27 @@ public final class StartScope {
                 missing.put(
                         name,
                         new Refusal(
-                                Refusal.Code.INTERNAL_TOPIC,
+                                RefusalCode.INTERNAL_TOPIC,
                                 "topic '" + name
                                         + "' is internal and cannot be mirrored; accepted: names that do not start with '__'"));
             } else if (excludes.matches(name)) {
                 missing.put(
                         name,
                         new Refusal(
-                                Refusal.Code.NO_TOPIC,
+                                RefusalCode.NO_TOPIC,
                                 "topic '" + name + "' is excluded by " + excludeTexts
                                         + "; remove the exclusion with mirrorctl config --remove-exclude"));
             } else if (source.copies().containsKey(name)) {
                 missing.put(
                         name,
                         new Refusal(
-                                Refusal.Code.NO_TOPIC,
+                                RefusalCode.NO_TOPIC,
                                 "topic '" + name + "': " + source.copies().get(name)));
             } else if (!source.topics().containsKey(name) && !missing.containsKey(name)) {
                 missing.put(
                         name,
                         new Refusal(
-                                Refusal.Code.NO_TOPIC,
+                                RefusalCode.NO_TOPIC,
                                 "topic '" + name
                                         + "' does not exist on the source, or the mirror's principal lacks DESCRIBE on it"));
             }

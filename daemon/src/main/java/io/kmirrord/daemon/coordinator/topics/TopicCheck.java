@@ -8,6 +8,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.TieredSupport;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import java.util.List;
@@ -31,13 +32,13 @@ final class TopicCheck {
         String name = "topic '" + topic.name() + "'";
         if (elsewhere != null) {
             return new Refusal(
-                    Refusal.Code.IN_ANOTHER_MIRROR,
+                    RefusalCode.IN_ANOTHER_MIRROR,
                     name + ": " + elsewhere
                             + "; a topic belongs to one mirror at a time, so stop it in that mirror first");
         }
         if (there != null && !there.id().equals(topic.id())) {
             return new Refusal(
-                    Refusal.Code.EXISTS_AT_DESTINATION,
+                    RefusalCode.EXISTS_AT_DESTINATION,
                     name + " exists on the destination with topic id " + TopicIds.toText(there.id())
                             + ", but the source topic has id " + TopicIds.toText(topic.id())
                             + ": they are different topics, and the source topic is not replicated. "
@@ -49,13 +50,13 @@ final class TopicCheck {
         }
         if (topic.highestEpoch() < 0) {
             return new Refusal(
-                    Refusal.Code.NO_LEADER_EPOCH,
+                    RefusalCode.NO_LEADER_EPOCH,
                     name + ": the source reports no leader epoch for at least one partition; accepted: sources on Kafka"
                             + " 2.1 or later whose partitions have all had a leader");
         }
         if (topic.highestEpoch() > EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY) {
             return new Refusal(
-                    Refusal.Code.EPOCH_LIMIT,
+                    RefusalCode.EPOCH_LIMIT,
                     name + " has leader epoch " + topic.highestEpoch() + " on the source; accepted: up to "
                             + (EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY));
         }
@@ -68,7 +69,7 @@ final class TopicCheck {
             return null;
         }
         return new Refusal(
-                Refusal.Code.MORE_PARTITIONS_AT_DESTINATION,
+                RefusalCode.MORE_PARTITIONS_AT_DESTINATION,
                 "topic '" + topic.name() + "' has " + there.partitions().size() + " partitions on the destination and "
                         + topic.partitions().size()
                         + " on the source; partitions cannot be removed: add them on the source, or recreate the topic"
@@ -85,7 +86,7 @@ final class TopicCheck {
     /** Only a topic that is not here yet can begin later than at the source: what is here may be followed by a hole. */
     static Refusal withoutHistory(String topic) {
         return new Refusal(
-                Refusal.Code.EXISTS_AT_DESTINATION,
+                RefusalCode.EXISTS_AT_DESTINATION,
                 "topic '" + topic
                         + "' exists on the destination, and --from applies only to new topics; start it without --from"
                         + " to continue replication, or first delete it on the destination if its records are not needed");
@@ -98,7 +99,7 @@ final class TopicCheck {
                 .forEach((topic, why) -> refused.put(
                         topic,
                         new Refusal(
-                                Refusal.Code.DESTINATION_UNAUTHORIZED,
+                                RefusalCode.DESTINATION_UNAUTHORIZED,
                                 "topic '" + topic + "' cannot be described on the destination: " + why
                                         + "; grant DESCRIBE on it to the daemons' principal, or exclude it")));
         return refused;
@@ -113,7 +114,7 @@ final class TopicCheck {
     static @Nullable Refusal of(String topic, ConfigAnswer here, List<Integer> oldNodes) {
         if (!oldNodes.isEmpty() && here.configs() != null && here.configs().isTrue(ConfigSettings.REMOTE_STORAGE)) {
             return new Refusal(
-                    Refusal.Code.REMOTE_STORAGE_AT_DESTINATION,
+                    RefusalCode.REMOTE_STORAGE_AT_DESTINATION,
                     "topic '" + topic + "' has remote.storage.enable=true on the destination, but "
                             + TieredSupport.text(oldNodes) + ", or exclude the topic");
         }
@@ -121,7 +122,7 @@ final class TopicCheck {
         return refusal == null || refusal.kind() == ConfigRefusal.Kind.MISSING
                 ? null
                 : new Refusal(
-                        Refusal.Code.DESTINATION_UNAUTHORIZED,
+                        RefusalCode.DESTINATION_UNAUTHORIZED,
                         "the configs of topic '" + topic + "' cannot be read on the destination: " + refusal.text()
                                 + "; grant DESCRIBE_CONFIGS on it to the daemons' principal");
     }

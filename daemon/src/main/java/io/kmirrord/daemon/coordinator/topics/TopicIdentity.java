@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ public final class TopicIdentity {
     /** Returns the report of a topic whose name the source has given to another topic. */
     public static Refusal recreated(DesiredTopic own) {
         return new Refusal(
-                Refusal.Code.SOURCE_TOPIC_RECREATED,
+                RefusalCode.SOURCE_TOPIC_RECREATED,
                 "topic '" + own.topic()
                         + "' was deleted and recreated on the source, and the new topic is not replicated; "
                         + (own.state() == Desired.STOPPED ? "" : "stop it, then ")
@@ -64,7 +65,7 @@ public final class TopicIdentity {
 
     private static Refusal deleted(String topic, boolean stopped) {
         return new Refusal(
-                Refusal.Code.DELETED_AT_DESTINATION,
+                RefusalCode.DELETED_AT_DESTINATION,
                 "topic '" + topic
                         + (stopped
                                 ? "' is stopped and exists only on the source; start it to replicate it from scratch, or exclude it"
@@ -74,7 +75,7 @@ public final class TopicIdentity {
 
     private static Refusal replaced(String topic, boolean stopped) {
         return new Refusal(
-                Refusal.Code.EXISTS_AT_DESTINATION,
+                RefusalCode.EXISTS_AT_DESTINATION,
                 "topic '" + topic + "' was deleted on the destination, and another topic now has its name"
                         + (stopped
                                 ? "; exclude it, or see what mirrorctl start --topics " + topic

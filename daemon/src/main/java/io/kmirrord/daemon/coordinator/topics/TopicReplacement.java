@@ -12,6 +12,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.configs.ConfigChange;
 import io.kmirrord.daemon.sync.configs.ConfigRefusal;
+import io.kmirrord.statemachine.RefusalCode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -251,7 +252,7 @@ record TopicReplacement(MirrorCalls calls) {
 
     private static Refusal kept(String name, String why) {
         return new Refusal(
-                Refusal.Code.EXISTS_AT_DESTINATION,
+                RefusalCode.EXISTS_AT_DESTINATION,
                 "topic '" + name + "' exists on the destination and was not replaced: " + why);
     }
 }

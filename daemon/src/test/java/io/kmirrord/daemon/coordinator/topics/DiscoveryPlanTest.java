@@ -12,6 +12,7 @@ import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.FakeTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -82,7 +83,7 @@ final class DiscoveryPlanTest {
         assertThat(plan.refused()).containsOnlyKeys("a", "secret");
         assertThat(plan.refused().values())
                 .extracting(Refusal::code)
-                .containsOnly(Refusal.Code.DESTINATION_UNAUTHORIZED);
+                .containsOnly(RefusalCode.DESTINATION_UNAUTHORIZED);
     }
 
     @Test
@@ -119,7 +120,7 @@ final class DiscoveryPlanTest {
         states.state("m", "a", A, 0, 4, StateName.MIRRORING);
         DiscoveryPlan after = plan();
         assertThat(after.create()).isEmpty();
-        assertThat(after.refused().get("a")).extracting(Refusal::code).isEqualTo(Refusal.Code.DELETED_AT_DESTINATION);
+        assertThat(after.refused().get("a")).extracting(Refusal::code).isEqualTo(RefusalCode.DELETED_AT_DESTINATION);
         destination.topic("a", B, 2);
         assertThat(plan().refused()).containsOnlyKeys("a");
     }
@@ -143,7 +144,7 @@ final class DiscoveryPlanTest {
         assertThat(plan(states.facts("m"), source, destination, "stop").stop())
                 .as("no partition says so yet")
                 .isEmpty();
-        assertThat(plan().refused().get("a")).extracting(Refusal::code).isEqualTo(Refusal.Code.NO_TOPIC);
+        assertThat(plan().refused().get("a")).extracting(Refusal::code).isEqualTo(RefusalCode.NO_TOPIC);
         states.failed("m", "a", A, 0, 4, FailureCode.SOURCE_TOPIC_DELETED);
         states.failed("m", "a", A, 1, 3, FailureCode.SOURCE_TOPIC_DELETED);
         assertThat(plan(states.facts("m"), source, destination, "stop").stop())
@@ -189,7 +190,7 @@ final class DiscoveryPlanTest {
     @Test
     void aTopicThatTheMirrorNamesAndTheSourceDoesNotTellIsNamed() {
         states.mirror("m", "source", List.of("a", "gone", "also-.*"), List.of());
-        assertThat(plan().refused().get("gone")).extracting(Refusal::code).isEqualTo(Refusal.Code.NO_TOPIC);
+        assertThat(plan().refused().get("gone")).extracting(Refusal::code).isEqualTo(RefusalCode.NO_TOPIC);
         assertThat(plan().refused()).containsOnlyKeys("gone");
     }
 
@@ -206,7 +207,7 @@ final class DiscoveryPlanTest {
         assertThat(plan().grow()).isEmpty();
     }
 
-    private void assertReported(String name, Refusal.Code code) {
+    private void assertReported(String name, RefusalCode code) {
         assertThat(plan().refused().get(name)).extracting(Refusal::code).isEqualTo(code);
         assertThat(plan().start()).isEmpty();
     }
@@ -217,17 +218,17 @@ final class DiscoveryPlanTest {
         states.desired("m", "b", old, 3, 1, Desired.STOPPED);
         destination.topic("b", old, 1);
         source.topic("b", B, 1);
-        assertReported("b", Refusal.Code.EXISTS_AT_DESTINATION);
+        assertReported("b", RefusalCode.EXISTS_AT_DESTINATION);
 
         destination.delete("b");
         assertThat(plan().start()).extracting(SourceTopic::id).containsExactly(B);
 
         states.desired("m", "a", A, 4, 1, Desired.PAUSED);
-        assertReported("b", Refusal.Code.NOT_STARTED);
+        assertReported("b", RefusalCode.NOT_STARTED);
 
         states.desired("m", "a", A, 4, 2, Desired.STOPPED);
         source.topic("a", new UUID(8, 8), 1);
-        assertReported("b", Refusal.Code.SOURCE_TOPIC_RECREATED);
+        assertReported("b", RefusalCode.SOURCE_TOPIC_RECREATED);
     }
 
     @ParameterizedTest
@@ -236,21 +237,21 @@ final class DiscoveryPlanTest {
         states.desired("m", "a", A, 4, 1, desired);
         states.state("m", "a", A, 0, 4, StateName.MIRRORING);
         destination.topic("a", A, 4);
-        assertReported("a", Refusal.Code.MORE_PARTITIONS_AT_DESTINATION);
+        assertReported("a", RefusalCode.MORE_PARTITIONS_AT_DESTINATION);
         destination.delete("a");
-        assertReported("a", Refusal.Code.DELETED_AT_DESTINATION);
+        assertReported("a", RefusalCode.DELETED_AT_DESTINATION);
         destination.topic("a", B, 2);
-        assertReported("a", Refusal.Code.EXISTS_AT_DESTINATION);
+        assertReported("a", RefusalCode.EXISTS_AT_DESTINATION);
         destination.topic("a", A, 2);
         source.topic("a", B, 0, 0);
-        assertReported("a", Refusal.Code.SOURCE_TOPIC_RECREATED);
+        assertReported("a", RefusalCode.SOURCE_TOPIC_RECREATED);
     }
 
     @Test
     void thePartitionsThatAPausedTopicLacksAreReported() {
         states.desired("m", "a", A, 4, 1, Desired.PAUSED);
         source.topic("a", A, 3, 7, 0);
-        assertReported("a", Refusal.Code.PARTITIONS_NOT_ADDED);
+        assertReported("a", RefusalCode.PARTITIONS_NOT_ADDED);
     }
 
     /** On a source without topic ids, a reused name looks like this too. */
@@ -259,7 +260,7 @@ final class DiscoveryPlanTest {
         states.desired("m", "b", B, 3, 1, Desired.STOPPED);
         assertThat(plan().refused()).isEmpty();
         source.topic("b", B, 1);
-        assertReported("b", Refusal.Code.DELETED_AT_DESTINATION);
+        assertReported("b", RefusalCode.DELETED_AT_DESTINATION);
         states.mirror("m", "source", List.of(".*"), List.of("b"));
         assertThat(plan().refused()).isEmpty();
     }

@@ -14,6 +14,7 @@ import io.kmirrord.daemon.fake.FakeTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -66,7 +67,7 @@ final class StartPlanTest {
         source.policy(
                 new SourcePolicy(TopicPatterns.parse(List.of("b.*")), null, "/sources/west.properties on host h"));
         refused(
-                Refusal.Code.TOPIC_NOT_ALLOWED,
+                RefusalCode.TOPIC_NOT_ALLOWED,
                 "topic 'a': 'topics' in /sources/west.properties on host h does not allow it, but b.*",
                 5,
                 "a");
@@ -81,7 +82,7 @@ final class StartPlanTest {
         return Objects.requireNonNull(decision.plan());
     }
 
-    private void refused(Refusal.Code code, String text, long generation, String... includes) {
+    private void refused(RefusalCode code, String text, long generation, String... includes) {
         Refusal refusal = refusal(decide(generation, List.of(includes)));
         assertThat(refusal.code()).as(refusal.text()).isEqualTo(code);
         assertThat(refusal.text()).contains(text);
@@ -123,9 +124,9 @@ final class StartPlanTest {
 
     @Test
     void whatIsNotThereOrInternalOrExcludedIsRefusedByName() {
-        refused(Refusal.Code.NO_TOPIC, "'nosuch' does not exist on the source", 5, "nosuch");
-        refused(Refusal.Code.NO_TOPIC, "'nosuch' does not exist on the source", 5, "a", "nosuch");
-        refused(Refusal.Code.INTERNAL_TOPIC, "'__consumer_offsets' is internal", 5, "__consumer_offsets");
+        refused(RefusalCode.NO_TOPIC, "'nosuch' does not exist on the source", 5, "nosuch");
+        refused(RefusalCode.NO_TOPIC, "'nosuch' does not exist on the source", 5, "a", "nosuch");
+        refused(RefusalCode.INTERNAL_TOPIC, "'__consumer_offsets' is internal", 5, "__consumer_offsets");
         assertThat(decide(5, List.of("z.*")).plan())
                 .as("a pattern may match later")
                 .isEqualTo(new StartPlan(List.of(), List.of(), List.of(), Map.of(), List.of(), Set.of(), List.of()));
@@ -136,8 +137,8 @@ final class StartPlanTest {
     @Test
     void aSecondStartIsRefusedUnlessAPatternAlsoFindsNewOnes() {
         states.desired("m", "a", A, 4, 0, Desired.MIRRORING);
-        refused(Refusal.Code.SECOND_START, "'a' was already started in generation 4", 5, "a");
-        refused(Refusal.Code.SECOND_START, "'a' was already started", 5, "a", "b");
+        refused(RefusalCode.SECOND_START, "'a' was already started in generation 4", 5, "a");
+        refused(RefusalCode.SECOND_START, "'a' was already started", 5, "a", "b");
         StartPlan plan = plan(5, ".*");
         assertThat(names(plan.start())).containsExactly("b");
         assertThat(plan.skipped()).containsExactly("a");
@@ -146,7 +147,7 @@ final class StartPlanTest {
                 .as("new topics are followed from now on")
                 .containsExactly("a", "b");
         states.mirror("m", "source", List.of(".*"), List.of());
-        refused(Refusal.Code.SECOND_START, "2 matching topics were already started: a,b", 5, ".*");
+        refused(RefusalCode.SECOND_START, "2 matching topics were already started: a,b", 5, ".*");
     }
 
     /** Returns the topics that start by themselves once a request is granted. */
@@ -176,14 +177,14 @@ final class StartPlanTest {
     @Test
     void aMirrorThatIsStoppedPromisesNobodyToWaitForTopics() {
         states.desired("m", "a", A, 4, 1, Desired.STOPPED);
-        refused(Refusal.Code.NO_TOPIC, "no topic on the source matches [z.*]", 5, "z.*");
+        refused(RefusalCode.NO_TOPIC, "no topic on the source matches [z.*]", 5, "z.*");
     }
 
     @Test
     void aStoppedTopicStartsAgainInALaterGenerationOnly() {
         states.desired("m", "a", A, 4, 1, Desired.STOPPED);
         assertThat(names(plan(5, "a").start())).containsExactly("a");
-        refused(Refusal.Code.GENERATION_OVERTAKEN, "'a' is now in generation 4", 3, "a");
+        refused(RefusalCode.GENERATION_OVERTAKEN, "'a' is now in generation 4", 3, "a");
     }
 
     @Test
@@ -200,11 +201,11 @@ final class StartPlanTest {
     void aTopicHasOneMirrorAtATime() {
         states.mirror("other", "x", List.of(), List.of());
         states.desired("other", "a", A, 4, 0, Desired.MIRRORING);
-        refused(Refusal.Code.IN_ANOTHER_MIRROR, "it belongs to mirror 'other'", 5, "a");
+        refused(RefusalCode.IN_ANOTHER_MIRROR, "it belongs to mirror 'other'", 5, "a");
         assertThat(names(plan(5, ".*").start())).containsExactly("b");
         states.desired("other", "a", A, 4, 1, Desired.STOPPED);
         states.state("other", "a", A, 1, 4, StateName.STOPPING);
-        refused(Refusal.Code.IN_ANOTHER_MIRROR, "not stopped it yet: partition 1 is STOPPING", 5, "a");
+        refused(RefusalCode.IN_ANOTHER_MIRROR, "not stopped it yet: partition 1 is STOPPING", 5, "a");
         states.state("other", "a", A, 1, 5, StateName.STOPPED);
         assertThat(names(plan(5, "a").start())).containsExactly("a");
     }
@@ -212,9 +213,9 @@ final class StartPlanTest {
     @Test
     void anotherTopicOfTheNameOrMorePartitionsAtTheDestinationAreRefused() {
         there("a", OTHER, 2);
-        refused(Refusal.Code.EXISTS_AT_DESTINATION, "--topics a --replace-empty", 5, "a");
+        refused(RefusalCode.EXISTS_AT_DESTINATION, "--topics a --replace-empty", 5, "a");
         there("a", A, 3);
-        refused(Refusal.Code.MORE_PARTITIONS_AT_DESTINATION, "3 partitions on the destination and 2", 5, "a");
+        refused(RefusalCode.MORE_PARTITIONS_AT_DESTINATION, "3 partitions on the destination and 2", 5, "a");
         there("a", A, 1);
         assertThat(names(plan(5, "a").start())).containsExactly("a");
     }
@@ -222,14 +223,14 @@ final class StartPlanTest {
     @Test
     void epochsThatAreUnknownOrTooHighAreRefused() {
         source.topic("a", A, 3, -1);
-        refused(Refusal.Code.NO_LEADER_EPOCH, "reports no leader epoch", 5, "a");
+        refused(RefusalCode.NO_LEADER_EPOCH, "reports no leader epoch", 5, "a");
         source.topic("a", A, (1 << 30) - 10);
-        refused(Refusal.Code.EPOCH_LIMIT, "leader epoch 1073741814 on the source; accepted: up to 1006632950", 5, "a");
+        refused(RefusalCode.EPOCH_LIMIT, "leader epoch 1073741814 on the source; accepted: up to 1006632950", 5, "a");
     }
 
     @Test
     void theClusterOfTheFirstStartIsTheOnlyOne() {
         states.mirror("m", "first", List.of(), List.of());
-        refused(Refusal.Code.SOURCE_OTHER_CLUSTER, "reports cluster id source", 5, "a");
+        refused(RefusalCode.SOURCE_OTHER_CLUSTER, "reports cluster id source", 5, "a");
     }
 }

@@ -8,11 +8,11 @@ import io.kmirrord.daemon.coordinator.States;
 import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.NodeCheck;
-import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.watch.Unowned.Reason;
 import io.kmirrord.daemon.fake.FakeDestination;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +175,6 @@ final class OwnerCheckTest {
                         "controller 101 (no storage bridge answers)");
         NodeCheck reserved =
                 NodeCheck.of(FakeDestination.nodesOf(Set.of(1, Integer.MAX_VALUE), Set.of()), node -> LIVE);
-        assertThat(((NodeCheck.Missing) reserved).refusal().code()).isEqualTo(Refusal.Code.RESERVED_NODE_ID);
+        assertThat(((NodeCheck.Missing) reserved).refusal().code()).isEqualTo(RefusalCode.RESERVED_NODE_ID);
     }
 }
