@@ -5,6 +5,7 @@ import io.kmirrord.bridge.hold.MovedList;
 import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -83,6 +84,10 @@ final class AuditLog {
             }
             reads.remove(reading); // to come last in the order
             reads.put(reading, nowNs);
+            // Ends at the new entry, at the latest.
+            for (Iterator<Long> oldest = reads.values().iterator(); nowNs - oldest.next() >= READS_NS; ) {
+                oldest.remove();
+            }
             return true;
         }
     }
