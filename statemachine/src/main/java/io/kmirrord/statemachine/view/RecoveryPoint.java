@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * Summary of a consistent failover for the operator. Immutable.
  *
  * @param atMs transactions that were committed before this time are kept; by the source's clock if any is undone
- * @param extraLossMs about how far that precedes the end of the slowest partition; 0 if nothing is undone
+ * @param extraLossMs about how far that precedes the end of the slowest partition; 0 if nothing is undone. Where the
+ *     journal has no rounds, a partition that lags looks like an idle one, so the figure follows the fastest
  * @param undoneTransactions transactions that lose a commit marker on the destination. One that is newer than the journal can
  *     be counted for each of its partitions
  * @param truncatedOffsets offsets that are salvaged and truncated, markers included

@@ -43,9 +43,8 @@ final class ModelMirror {
         }
     }
 
-    /** Stops the replication of a partition permanently. */
-    void cut(int partition) {
-        replicas.get(partition).pause(10 * DURATION_MS);
+    void pause(int partition, double durationMs) {
+        replicas.get(partition).pause(durationMs);
     }
 
     /** Returns whether the recording is past its start, which waits for the transactions that were open. */

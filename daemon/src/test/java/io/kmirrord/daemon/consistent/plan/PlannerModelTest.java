@@ -172,10 +172,20 @@ class PlannerModelTest {
                 .satisfies(point -> assertThat(point.caveat().orElseThrow()).startsWith("the recording ends at"));
     }
 
+    @Test
+    void offsetsThatTheSourceHasCompactedAreTruncatedBeforeTheFirstMissingOne() throws NoRecoveryPoint {
+        ModelMirror mirror = new ModelMirror(new Scenario("compacted", 0, 5, ORDER, NO_TRANSACTIONS, GAPS), FIRST_SEED);
+        mirror.time.after(5_000, () -> mirror.pause(ModelSource.OFFSETS.get(0), 12_000));
+        mirror.time.after(7_000, () -> mirror.pause(ModelSource.INPUTS.get(0), 12_000));
+        mirror.time.runUntil(18_000);
+
+        assertThat(mirror.check(mirror.plan()).violations).isEmpty();
+    }
+
     private static ModelMirror connectorAfterCut(int partition, double lagMs) {
         ModelMirror mirror = new ModelMirror(new Scenario("cut", 0, 5, ORDER, NO_TRANSACTIONS), FIRST_SEED);
         mirror.time.runUntil(5_000);
-        mirror.cut(partition);
+        mirror.pause(partition, lagMs);
         mirror.time.runUntil(5_000 + lagMs);
         return mirror;
     }
