@@ -50,6 +50,7 @@
     <snappy-java.version>1.1.10.12</snappy-java.version>
     <lz4-java.version>1.11.4</lz4-java.version>
     <zstd-jni.version>1.5.7-29</zstd-jni.version>
+    <json-schema-validator.version>1.5.1</json-schema-validator.version>
     <re2j.version>1.8</re2j.version>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.17.4</micrometer.version>
@@ -294,6 +295,11 @@
         <groupId>io.kmirrord</groupId>
         <artifactId>kmirrord-build-info</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

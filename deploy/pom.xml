@@ -40,6 +40,11 @@
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -341,6 +346,18 @@
                   <type>file</type>
                   <src>${project.basedir}/systemd/kmirrord@.service</src>
                   <dst>/usr/lib/systemd/system/kmirrord@.service</dst>
+                  <mapper>
+                    <type>perm</type>
+                    <user>root</user>
+                    <group>root</group>
+                    <filemode>644</filemode>
+                    <dirmode>755</dirmode>
+                  </mapper>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/systemd/kmirrord-api@.service</src>
+                  <dst>/usr/lib/systemd/system/kmirrord-api@.service</dst>
                   <mapper>
                     <type>perm</type>
                     <user>root</user>

@@ -60,6 +60,7 @@
       <outputDirectory>systemd</outputDirectory>
       <includes>
         <include>kmirrord@.service</include>
+        <include>kmirrord-api@.service</include>
         <include>kmirrord.*.conf</include>
       </includes>
       <fileMode>0644</fileMode>

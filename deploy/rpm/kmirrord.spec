@@ -35,6 +35,8 @@ if [ -d /run/systemd/system ]; then
     systemctl daemon-reload
     systemctl try-restart 'kmirrord@*.service' ||
         echo "kmirrord: a daemon did not start with this release: journalctl -u 'kmirrord@*' says why" >&2
+    systemctl try-restart 'kmirrord-api@*.service' ||
+        echo "kmirrord: an API server did not start with this release: journalctl -u 'kmirrord-api@*' says why" >&2
 fi
 /usr/share/kmirrord/bin/mirrorctl --create-class-archive ||
     echo "kmirrord: mirrorctl starts more slowly without its class archive" >&2
@@ -51,8 +53,9 @@ set -e
 if [ "$1" -eq 0 ]; then
     if [ -d /run/systemd/system ]; then
         systemctl stop 'kmirrord@*.service'
+        systemctl stop 'kmirrord-api@*.service'
     fi
-    rm -f /usr/share/kmirrord/archive/*.jsa /etc/systemd/system/*.wants/kmirrord@*.service
+    rm -f /usr/share/kmirrord/archive/*.jsa /etc/systemd/system/*.wants/kmirrord@*.service /etc/systemd/system/*.wants/kmirrord-api@*.service
 fi
 
 %postun

@@ -24,7 +24,8 @@ public final class CommandGroups {
             new Group(
                     "Fail over and switch over",
                     List.of("plan", "failover", "end-drill", "failback", "switchover", "promote")),
-            new Group("Back up and restore", List.of("salvage", "state")));
+            new Group("Back up and restore", List.of("salvage", "state")),
+            new Group("Automate", List.of("serve")));
 
     private CommandGroups() {}
 

@@ -46,6 +46,7 @@ final class Examples {
             new Example("resume", "Resume all paused topics", "resume west"),
             new Example("recover", "List the failed partitions", "describe west --failed"),
             new Example("recover", "Retry them after you have fixed the cause", "recover west"),
+            new Example("serve", "Serve the admin API on loopback", "serve --cluster east"),
             new Example("sync", "Pick up a topic that was just created on the source", "sync west"),
             new Example("stop", "Stop mirroring one topic", "stop west --topics orders"),
             new Example("list", "List the mirrors of a destination cluster", "list --bootstrap-server east-1:9092"),

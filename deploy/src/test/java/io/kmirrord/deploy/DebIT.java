@@ -71,6 +71,7 @@ final class DebIT {
                         "lrwxrwxrwx root/root ./usr/bin/kmirrord -> ../share/kmirrord/bin/kmirrord",
                         "lrwxrwxrwx root/root ./usr/bin/mirrorctl -> ../share/kmirrord/bin/mirrorctl",
                         "-rw-r--r-- root/root ./usr/lib/systemd/system/kmirrord@.service",
+                        "-rw-r--r-- root/root ./usr/lib/systemd/system/kmirrord-api@.service",
                         "-rw-r--r-- root/root ./usr/lib/sysusers.d/kmirrord.conf",
                         "-rw-r----- root/root ./etc/kmirrord/example.properties",
                         "-rw-r----- root/root ./etc/kmirrord/sources/example.properties.sample",

@@ -45,7 +45,11 @@ final class ServicePolicyTest {
                 List.of("unshare", "--map-root-user", "--mount", "sh", "-c", booted));
 
         assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(Files.readAllLines(calls)).isEqualTo(expected == null ? List.of() : List.of(expected));
+        assertThat(Files.readAllLines(calls))
+                .isEqualTo(
+                        expected == null
+                                ? List.of()
+                                : List.of(expected, expected.replace("kmirrord@", "kmirrord-api@")));
     }
 
     private void program(String name, String body) throws IOException {

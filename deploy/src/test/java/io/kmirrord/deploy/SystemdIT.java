@@ -56,6 +56,20 @@ final class SystemdIT {
     }
 
     @Test
+    void theApiUnitIsAcceptedAndGivesAwayLittle() throws IOException, InterruptedException {
+        Tool.assumeThere("systemd-analyze");
+        String text = Files.readString(UNITS.resolve("kmirrord-api@.service"))
+                .replace("ExecStart=/usr", "ExecStart=" + UNITS.getParent());
+        String unit = Files.writeString(folder.resolve("kmirrord-api@east.service"), text)
+                .toString();
+
+        assertThat(Tool.output("systemd-analyze", "verify", "--man=no", unit)).isEmpty();
+        Tool judged = Tool.run(
+                "systemd-analyze", "security", "--offline=true", "--no-pager", "--threshold=" + MAX_EXPOSURE, unit);
+        assertThat(judged.exitCode()).as(judged.output()).isZero();
+    }
+
+    @Test
     void theDropInOfTheBrokerIsAccepted() throws IOException, InterruptedException {
         Tool.assumeThere("systemd-analyze");
         Path unit = Files.writeString(folder.resolve("kafka.service"), "[Service]\nExecStart=/bin/true\n");

@@ -77,6 +77,9 @@ public enum CliError {
             1030,
             "invalid %s %s",
             "pass --offset-gap with more offsets than any partition can lag, such as 1000000000"),
+    API_BAD_REQUEST(1040, "invalid request: %s", "correct it; GET /v1/openapi.json describes every route"),
+    CANNOT_SERVE(1041, "cannot serve the admin API: %s", "see docs/admin-api.md"),
+
     UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
     MIRROR_EXISTS(
             2002,
@@ -207,6 +210,15 @@ public enum CliError {
             2060,
             "cannot fail over mirror '%s' with an offset gap of %s, and nothing was changed: the daemons on these nodes are older than 0.4.0: %s",
             "upgrade them and their storage bridges, or pass --offset-gap 0 to fail over without a gap"),
+    API_NOT_FOUND(
+            2070,
+            "there is no such %s",
+            "check the method and the URL; only its requester and administrators can poll an operation"),
+    API_KEY_REUSED(
+            2071,
+            "the Idempotency-Key was used for a different request (%s at %s), and nothing was changed",
+            "send a new key with each new request"),
+
     NOT_AUTHORIZED(
             3001,
             "not authorized: %s",
@@ -220,6 +232,14 @@ public enum CliError {
             3004,
             "authentication with the destination failed: %s",
             "correct the username and password in sasl.jaas.config of --command-config"),
+
+    API_UNAUTHENTICATED(
+            3010, "not authenticated: %s", "send the password or token of a Kafka user in the Authorization header"),
+    API_FORBIDDEN(
+            3011,
+            "not authorized: the request needs %s",
+            "have the permission granted with kafka-acls.sh; see docs/admin-api.md"),
+    API_THROTTLED(3012, "too many failed authentications from %s", "correct the credentials, and retry in a minute"),
 
     UNREACHABLE(
             4001,
@@ -237,6 +257,8 @@ public enum CliError {
             4004,
             "cannot read the offsets of these partitions on cluster '%s', so nothing was changed: %s",
             "start the brokers of that cluster until every partition has a leader, then retry"),
+
+    API_BUSY(4010, "the server is busy; it accepts %s", "repeat the same request shortly, or use mirrorctl"),
 
     OUT_OF_TIME(
             5001,
@@ -259,6 +281,11 @@ public enum CliError {
             5005,
             "the recovery point of mirror '%s' is unknown, and nothing was changed: %s",
             "check the daemons with `mirrorctl describe {1:MIRROR}`, then retry. A plain `mirrorctl failover {1:MIRROR}` needs no coordinator, but can tear transactions"),
+    API_RESULT_UNKNOWN(
+            5010,
+            "the operation on mirror '%s' has no result: it was interrupted, or another server is running it",
+            "check the mirror's state and history; to complete an interrupted operation, send the request with a new Idempotency-Key"),
+
     LAGGING(
             6001,
             "mirror '%s' was not promoted, and nothing was changed: %s",

@@ -11,6 +11,7 @@ public final class CliException extends RuntimeException {
     private final @Nullable CliError error;
     private final String detail;
     private final String remedy;
+    private final @Nullable String reason;
 
     public CliException(int exitCode, String message) {
         this(exitCode, message, null);
@@ -22,19 +23,35 @@ public final class CliException extends RuntimeException {
         this.error = null;
         this.detail = message;
         this.remedy = "";
+        this.reason = null;
     }
 
     CliException(CliError error, String detail, String remedy) {
+        this(error, detail, remedy, null);
+    }
+
+    private CliException(CliError error, String detail, String remedy, @Nullable String reason) {
         super(error.number() + ": " + detail + System.lineSeparator() + "  what to do: " + remedy);
         this.exitCode = error.exitCode();
         this.error = error;
         this.detail = detail;
         this.remedy = remedy;
+        this.reason = reason;
     }
 
     /** Returns the same with another remedy. */
     public CliException withRemedy(String other) {
-        return error == null ? this : new CliException(error, detail, other);
+        return error == null ? this : new CliException(error, detail, other, reason);
+    }
+
+    /** Returns the same with a coordinator's code, which is text because a later release can add codes. */
+    public CliException withReason(@Nullable String code) {
+        return error == null ? this : new CliException(error, detail, remedy, code);
+    }
+
+    /** Returns the name of a {@link io.kmirrord.statemachine.RefusalCode}, null if no coordinator rejected a start. */
+    public @Nullable String reason() {
+        return reason;
     }
 
     public int exitCode() {

@@ -11,6 +11,8 @@ import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A mirror to create. Immutable.
@@ -60,5 +62,18 @@ public record CreatePlan(String mirror, Map<String, String> config, TopicPattern
                 List.of(),
                 List.of("replication has not started; to start it, run: mirrorctl start " + mirror
                         + (includes.isEmpty() ? " --topics PATTERN,..." : "")));
+    }
+
+    /** Returns the settings with a source, which is a profile or addresses. Throws CONTRADICTION if they name another. */
+    public static Map<String, String> withSource(Map<String, String> settings, Optional<String> source) {
+        Map<String, String> values = new TreeMap<>(settings);
+        source.ifPresent(named -> {
+            var key = SourceSettings.keyOf(named);
+            if (values.containsKey(key) && !named.equals(values.get(key))) {
+                throw CliError.CONTRADICTION.with("--source " + named, key + "=" + values.get(key));
+            }
+            values.put(key, named);
+        });
+        return values;
     }
 }

@@ -3,6 +3,7 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Durations;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -181,5 +182,14 @@ public record StartRequestPlan(
                 .filter(topic ->
                         consents.stream().noneMatch(desired -> desired.topic().equals(topic)))
                 .toList();
+    }
+
+    /** Returns {@link #fromMs} for earliest, latest or a past time; otherwise throws BAD_TIME. */
+    public static long parseFrom(String from, long nowMs) {
+        return switch (from) {
+            case "earliest" -> DaemonRequest.StartRequest.EARLIEST;
+            case "latest" -> DaemonRequest.StartRequest.LATEST;
+            default -> Durations.past(from, nowMs);
+        };
     }
 }

@@ -7,12 +7,13 @@ import org.jspecify.annotations.Nullable;
 /** Output of a refused command on stdout with {@code -o json} or {@code yaml}. Immutable. */
 public record ErrorReport(Body error) {
 
-    /** The error itself; {@code number} as in docs/reference/errors.md, null if it has none. */
+    /** The error itself; {@code number} as in docs/reference/errors.md and {@code reason} as in reasons.md, null if it has none. */
     public record Body(
             @Nullable String number,
             int exitCode,
             String message,
-            @Nullable String whatToDo) {}
+            @Nullable String whatToDo,
+            @Nullable String reason) {}
 
     public static ErrorReport of(CliException failure) {
         var error = failure.error();
@@ -20,11 +21,12 @@ public record ErrorReport(Body error) {
                 error == null ? null : error.number(),
                 failure.exitCode(),
                 failure.detail(),
-                failure.remedy().isEmpty() ? null : failure.remedy()));
+                failure.remedy().isEmpty() ? null : failure.remedy(),
+                failure.reason()));
     }
 
     /** An error without a number. */
     public static ErrorReport of(int exitCode, @Nullable String message, @Nullable String whatToDo) {
-        return new ErrorReport(new Body(null, exitCode, String.valueOf(message), whatToDo));
+        return new ErrorReport(new Body(null, exitCode, String.valueOf(message), whatToDo, null));
     }
 }

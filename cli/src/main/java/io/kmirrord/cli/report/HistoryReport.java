@@ -20,6 +20,9 @@ public record HistoryReport(List<Row> operations) {
     /** Key among the stored details of an operation that the coordinator rejected; its value is the error number. */
     public static final String REJECTED = "rejected";
 
+    /** The verb under which the admin API stores a request. It is not shown, because the operation has its own entry. */
+    public static final String API_REQUEST = "api request";
+
     /**
      * An operation.
      *
@@ -82,6 +85,7 @@ public record HistoryReport(List<Row> operations) {
         for (var record : view.records()) {
             if (record.key() instanceof RecordKey.Operation key
                     && record.value() instanceof RecordValue.Operation operation
+                    && !operation.verb().equals(API_REQUEST)
                     && mirror.map(key.mirror()::equals).orElse(true)) {
                 operations.put(key, operation);
             }

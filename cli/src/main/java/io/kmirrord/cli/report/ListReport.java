@@ -22,6 +22,7 @@ public record ListReport(
      * @param states number of partitions by state
      * @param lagMs of the partition that is furthest behind in time, null if none is known
      * @param sourceAwaySince in UTC, when the source last answered; null while it answers
+     * @param sourceClusterId null until a daemon has reached the source
      * @param problem the findings in words, a lost source first; empty if there are none
      */
     record Row(
@@ -33,6 +34,7 @@ public record ListReport(
             @Nullable String sourceAwaySince,
             Health health,
             List<FindingReport> findings,
+            @Nullable String sourceClusterId,
             @JsonIgnore String problem) {}
 
     public static ListReport of(
@@ -48,6 +50,7 @@ public record ListReport(
                                 mirror.sourceAwaySince(),
                                 mirror.health(),
                                 mirror.findings(),
+                                mirror.sourceClusterId(),
                                 Verdict.problemsAndUrgentRemedies(mirror)))
                         .toList(),
                 switchovers,

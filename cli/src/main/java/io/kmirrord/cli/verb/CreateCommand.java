@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.operation.mirror.MirrorChanges;
 import io.kmirrord.cli.plan.CreatePlan;
 import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.statemachine.settings.SourceSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -79,14 +77,7 @@ final class CreateCommand extends ClusterVerb {
         var values = new TreeMap<String, String>();
         config.ifPresent(file -> values.putAll(PropertyFiles.read(file)));
         values.putAll(PropertyFiles.assignments(set));
-        source.ifPresent(named -> {
-            var key = SourceSettings.keyOf(named);
-            if (values.containsKey(key) && !named.equals(values.get(key))) {
-                throw CliError.CONTRADICTION.with("--source " + named, key + "=" + values.get(key));
-            }
-            values.put(key, named);
-        });
-        return values;
+        return CreatePlan.withSource(values, source);
     }
 
     @Override

@@ -2,10 +2,8 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.operation.mirror.MirrorQueries;
 import io.kmirrord.cli.report.DescribeReport;
-import io.kmirrord.cli.report.MirrorReport;
-import io.kmirrord.cli.report.SwitchoverReport;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,13 +33,7 @@ final class DescribeCommand extends ClusterVerb {
     int run() {
         var patterns = topics.patterns();
         try (var destination = openReadable(mirror)) {
-            var heartbeats = invocation().heartbeats(destination);
-            var mirrors = Snapshot.of(destination, mirror, patterns, heartbeats);
-            if (failed) {
-                mirrors = mirrors.stream().map(MirrorReport::onlyFailed).toList();
-            }
-            var report = DescribeReport.of(
-                    mirrors, heartbeats, destination.warnings(), destination.read(SwitchoverReport::of));
+            DescribeReport report = new MirrorQueries(invocation()).describe(destination, mirror, patterns, failed);
             print(report, () -> report.print(failed || !patterns.isEmpty(), all));
             destination.warnings().forEach(warning -> note("warning: " + warning));
             return ExitCode.OK;

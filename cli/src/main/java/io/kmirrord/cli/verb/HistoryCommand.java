@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Shows past operations and their results, newest first.",
             "A start or promote that the coordinator rejected is marked REJECTED; other unsuccessful operations are marked NOT COMPLETED. For a stop, it shows the last known number of unreplicated records and the aborted transactions.",
-            "User and host names are reported by the clients. For an audit, use the authorizer log of the brokers."
+            "User and host names are reported by the clients; mirrorctl serve reports the authenticated principal. For an audit, use the authorizer log of the brokers."
         })
 final class HistoryCommand extends ClusterVerb {
     @Parameters(

@@ -3,8 +3,7 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.operation.Snapshot;
-import io.kmirrord.cli.report.LagReport;
+import io.kmirrord.cli.operation.mirror.MirrorQueries;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -40,13 +39,7 @@ final class LagCommand extends MirrorVerb {
         var pause = watch.map(Durations::parse);
         try (var destination = openReadable(Optional.of(mirror))) {
             do {
-                var report = Snapshot.of(
-                                destination,
-                                Optional.of(mirror),
-                                patterns,
-                                invocation().heartbeats(destination))
-                        .get(0);
-                print(LagReport.of(report, context().clock().millis()));
+                print(new MirrorQueries(invocation()).lag(destination, patterns));
             } while (pause.isPresent() && again(pause.get()));
             destination.warnings().forEach(warning -> note("warning: " + warning));
             return ExitCode.OK;

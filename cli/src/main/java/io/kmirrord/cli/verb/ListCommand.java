@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.operation.Snapshot;
-import io.kmirrord.cli.report.ListReport;
-import io.kmirrord.cli.report.RpoLimitsReport;
-import io.kmirrord.cli.report.SwitchoverReport;
+import io.kmirrord.cli.operation.mirror.MirrorQueries;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
@@ -17,13 +13,7 @@ final class ListCommand extends ClusterVerb {
     @Override
     int run() {
         try (var destination = openReadable(Optional.empty())) {
-            Heartbeats heartbeats = invocation().heartbeats(destination);
-            var mirrors = Snapshot.withoutRates(destination, heartbeats);
-            print(ListReport.of(
-                    mirrors,
-                    destination.read(SwitchoverReport::of),
-                    heartbeats.moved(),
-                    destination.read(RpoLimitsReport::of)));
+            print(new MirrorQueries(invocation()).list(destination));
             destination.warnings().forEach(warning -> note("warning: " + warning));
             return ExitCode.OK;
         }

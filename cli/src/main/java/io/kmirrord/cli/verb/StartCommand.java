@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.StartRequestPlan;
-import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.List;
 import java.util.function.ToIntBiFunction;
 import picocli.CommandLine.Command;
@@ -91,19 +89,11 @@ class StartCommand extends MirrorVerb {
                     overwriteLocal,
                     confirmCut,
                     confirmedLoss,
-                    fromMs(stamp.nowMs()),
+                    StartRequestPlan.parseFrom(from, stamp.nowMs()),
                     run.expiresMs(),
                     replaceEmpty,
                     confirmConsumers);
             return action.applyAsInt(run, start);
         }
-    }
-
-    private long fromMs(long nowMs) {
-        return switch (from) {
-            case "earliest" -> DaemonRequest.StartRequest.EARLIEST;
-            case "latest" -> DaemonRequest.StartRequest.LATEST;
-            default -> Durations.past(from, nowMs);
-        };
     }
 }

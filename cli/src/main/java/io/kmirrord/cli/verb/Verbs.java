@@ -133,6 +133,7 @@ public final class Verbs {
                         new SalvageExportCommand(),
                         new SalvagePruneCommand()));
         all.put("state", () -> group(new State(), new StateExportCommand(), new StateImportCommand()));
+        all.put("serve", ServeCommand::new);
         return all;
     }
 

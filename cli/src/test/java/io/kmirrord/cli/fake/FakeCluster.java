@@ -269,4 +269,9 @@ public final class FakeCluster {
         @Override
         public void close() {}
     }
+
+    /** Returns the connections that commands use, for tests of operations. */
+    public Destinations destinations() {
+        return new Opener();
+    }
 }

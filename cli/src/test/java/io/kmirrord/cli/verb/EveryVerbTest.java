@@ -120,7 +120,9 @@ final class EveryVerbTest {
     @Test
     void allCommandsAreHere() {
         var root = Verbs.addTo(new CommandLine(CommandLine.Model.CommandSpec.create()));
-        assertThat(LINES.stream().map(EveryVerbTest::verb)).containsExactlyInAnyOrderElementsOf(leaves(root, ""));
+        // serve does not end; AdminApiTest covers its responses.
+        assertThat(Stream.concat(LINES.stream().map(EveryVerbTest::verb), Stream.of("serve")))
+                .containsExactlyInAnyOrderElementsOf(leaves(root, ""));
     }
 
     private static List<String> leaves(CommandLine command, String path) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.docs;
 
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;
@@ -18,6 +19,19 @@ final class FailureTableTest {
         Golden.checkPart(
                 Path.of("..", "docs", "reference", "failure-codes.md"),
                 "<!-- generated from FailureCode.java: run FailureTableTest with -Dgolden.update=true -->\n",
+                "<!-- end of the generated table -->\n",
+                rows.toString());
+    }
+
+    @Test
+    void theReferenceListsEveryReason() throws IOException {
+        StringBuilder rows = new StringBuilder("| reason | meaning | what to do |\n|---|---|---|\n");
+        for (RefusalCode code : RefusalCode.values()) {
+            rows.append("| %s | %s | %s |%n".formatted(code, code.meaning(), code.remedy()));
+        }
+        Golden.checkPart(
+                Path.of("..", "docs", "reference", "reasons.md"),
+                "<!-- generated from RefusalCode.java: run FailureTableTest with -Dgolden.update=true -->\n",
                 "<!-- end of the generated table -->\n",
                 rows.toString());
     }

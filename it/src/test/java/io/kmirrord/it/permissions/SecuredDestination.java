@@ -4,6 +4,7 @@ package io.kmirrord.it.permissions;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.BridgeJar;
 import io.kmirrord.testkit.mirror.Bridges;
@@ -18,6 +19,7 @@ import io.kmirrord.testkit.security.SecretFile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -59,10 +61,17 @@ final class SecuredDestination {
 
     /** @param name unique in the test class */
     static SecuredDestination start(Clusters clusters, String name, Map<String, String> own) {
+        return start(clusters, name, own, UnaryOperator.identity());
+    }
+
+    /** @param more changes the secured brokers */
+    static SecuredDestination start(
+            Clusters clusters, String name, Map<String, String> own, UnaryOperator<KafkaClusterBuilder> more) {
         ClusterSecurity security = new ClusterSecurity(
                 name, CertificateAuthority.create(clusters.dir().resolve(name + "-certificates")));
         Bridges bridges = new Bridges(BridgeJar.find(), clusters.socketDir(), Map.of("disk.floor.bytes", "0"));
-        KafkaCluster cluster = clusters.start(name, bridges.installIn(security.addTo(KafkaCluster.builder())));
+        KafkaCluster cluster =
+                clusters.start(name, bridges.installIn(more.apply(security.addTo(KafkaCluster.builder()))));
         security.admit(
                 cluster,
                 List.of(DAEMONS, OPERATOR, VIEWER, APPLICATION),

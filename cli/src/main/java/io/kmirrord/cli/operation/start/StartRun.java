@@ -109,11 +109,13 @@ public record StartRun(Change carried, Destination destination) {
                 RecordValue.Outcome outcome = requests()
                         .require("preview", carried.waiter(destination), key, start.expiresMs(), message -> List.of());
                 if (!outcome.done()) {
-                    throw CliError.REFUSED_BY_DAEMON.with(
-                            "preview",
-                            carried.mirror(),
-                            "the start would be rejected: " + outcome.message(),
-                            lines(outcome.details()));
+                    throw CliError.REFUSED_BY_DAEMON
+                            .with(
+                                    "preview",
+                                    carried.mirror(),
+                                    "the start would be rejected: " + outcome.message(),
+                                    lines(outcome.details()))
+                            .withReason(outcome.details().get("code"));
                 }
                 notes.add(outcome.message());
                 details.putAll(outcome.details());
@@ -142,7 +144,8 @@ public record StartRun(Change carried, Destination destination) {
             CliException refusal = LOCAL_RECORDS.equals(outcome.details().get("code"))
                     ? CliError.LOCAL_RECORDS.with(carried.mirror(), outcome.message(), details)
                     : CliError.REFUSED_BY_DAEMON.with("start", carried.mirror(), outcome.message(), details);
-            throw carried.rejected(destination, refusal, outcome.message());
+            throw carried.rejected(
+                    destination, refusal.withReason(outcome.details().get("code")), outcome.message());
         }
         return outcome;
     }

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.mirror;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Heartbeats;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.report.DescribeReport;
+import io.kmirrord.cli.report.LagReport;
+import io.kmirrord.cli.report.ListReport;
+import io.kmirrord.cli.report.MirrorReport;
+import io.kmirrord.cli.report.RpoLimitsReport;
+import io.kmirrord.cli.report.SwitchoverReport;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports the state of mirrors. For one thread; blocks. */
+public record MirrorQueries(Invocation call) {
+    public ListReport list(Destination destination) {
+        Heartbeats heartbeats = call.heartbeats(destination);
+        return ListReport.of(
+                Snapshot.withoutRates(destination, heartbeats),
+                destination.read(SwitchoverReport::of),
+                heartbeats.moved(),
+                destination.read(RpoLimitsReport::of));
+    }
+
+    /** Describes one mirror, or all if none is named. */
+    public DescribeReport describe(
+            Destination destination, Optional<String> mirror, TopicPatterns patterns, boolean onlyFailed) {
+        Heartbeats heartbeats = call.heartbeats(destination);
+        List<MirrorReport> mirrors = Snapshot.of(destination, mirror, patterns, heartbeats).stream()
+                .map(one -> onlyFailed ? one.onlyFailed() : one)
+                .toList();
+        return DescribeReport.of(mirrors, heartbeats, destination.warnings(), destination.read(SwitchoverReport::of));
+    }
+
+    public LagReport lag(Destination destination, TopicPatterns patterns) {
+        MirrorReport report = Snapshot.of(
+                        destination, Optional.of(call.mirror()), patterns, call.heartbeats(destination))
+                .get(0);
+        return LagReport.of(report, call.clock().millis());
+    }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server;
+
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.server.access.Permissions;
+import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.settings.OrderSetting;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides whether a caller may make a request. No rejection depends on whether a name that the caller may not see exists. For one thread; blocks. */
+record AccessRules(Permissions caller, String mirror) {
+    /** The settings that affect only a mirror's own topics. A new setting needs an administrator until it is listed here. */
+    static final List<String> OWNER_SETTINGS = List.of(
+            OrderSetting.KEY,
+            OffsetGaps.SETTING,
+            "max.cut.bytes",
+            "max.cut.records",
+            "on.gap",
+            "on.long.pause",
+            "on.source.delete",
+            "retry.max.attempts",
+            "unmarked.state.logs",
+            "unmarked.topics");
+
+    /** Returns the error for a mirror that is missing or hidden, which must look the same. */
+    static CliException unknown(String mirror) {
+        return CliError.UNKNOWN_MIRROR.withRemedy(
+                "GET /v1/mirrors lists the mirrors that you may describe", mirror, ", or you may not describe it");
+    }
+
+    /** Checks the permission on the cluster or the mirror, before anything of the mirror is read. */
+    void requireRole(Route route) {
+        if (caller.isAdministrator() || route == Route.LIST) {
+            return;
+        }
+        require(route.role == Route.Role.READER || route.role == Route.Role.OWNER, route.role.needs);
+        Set<String> resource = Set.of(Permissions.resource(mirror));
+        if (caller.describable(resource).isEmpty()) {
+            throw unknown(mirror);
+        }
+        require(
+                route.role == Route.Role.READER || caller.mayAlter(resource),
+                "ALTER on topic " + Permissions.resource(mirror));
+    }
+
+    /** Checks the settings and topics that a request reaches. */
+    void requireScope(Input input, MirrorSnapshot facts) {
+        if (caller.isAdministrator()) {
+            return;
+        }
+        Stream.of(Field.ADD_TOPICS, Field.REMOVE_TOPICS, Field.ADD_EXCLUDE, Field.REMOVE_EXCLUDE)
+                .forEach(field -> requireWithinMirror(!input.has(field), "change patterns"));
+        Stream.concat(input.settings().keySet().stream(), input.list(Field.UNSET).stream())
+                .forEach(key -> requireWithinMirror(OWNER_SETTINGS.contains(key), "change " + key));
+        Set<String> named = new HashSet<>(input.list(Field.TOPICS));
+        named.addAll(input.list(Field.EXCLUDE));
+        // Whether a pattern matches would reveal hidden names, one character at a time.
+        requireWithinMirror(named.stream().allMatch(Names::isTopic), "use patterns instead of topic names");
+        require(caller.describable(named).containsAll(named), "DESCRIBE on every topic that it names");
+        if (input.route().changes()) {
+            Set<String> changed = input.route() == Route.START
+                    ? started(input, facts)
+                    : new HashSet<>(
+                            input.has(Field.TOPICS)
+                                    ? input.list(Field.TOPICS)
+                                    : facts.topics().keySet());
+            input.list(Field.EXCLUDE).forEach(changed::remove);
+            require(
+                    caller.mayAlter(changed),
+                    "ALTER on every topic that it selects, by default all topics of the mirror");
+        }
+    }
+
+    /** A pattern could fence another team's topic, and a new name would read a source topic with the daemons' permissions. */
+    private static Set<String> started(Input input, MirrorSnapshot facts) {
+        List<String> includes = facts.definition().includes();
+        List<String> names = input.has(Field.TOPICS) ? input.list(Field.TOPICS) : includes;
+        TopicPatterns included = Patterns.parse(includes);
+        TopicPatterns excluded = Patterns.parse(facts.definition().excludes());
+        requireWithinMirror(!input.has(Field.EXCLUDE), "change patterns");
+        requireWithinMirror(names.stream().allMatch(Names::isTopic), "start patterns instead of named topics");
+        requireWithinMirror(
+                names.stream()
+                        .allMatch(name -> includes.contains(name)
+                                || (included.matches(name) && !excluded.matches(name) && !Names.isTooling(name))),
+                "add a topic to the mirror");
+        return new HashSet<>(names);
+    }
+
+    private static void requireWithinMirror(boolean within, String action) {
+        require(within, Route.Role.ADMINISTRATOR.needs + " to " + action);
+    }
+
+    static void require(boolean granted, String permission) {
+        if (!granted) {
+            throw CliError.API_FORBIDDEN.with(permission);
+        }
+    }
+}

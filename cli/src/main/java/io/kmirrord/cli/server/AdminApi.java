@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.operation.Endpoint;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.plan.Operator;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.server.access.Credentials;
+import io.kmirrord.cli.server.access.LoginThrottle;
+import io.kmirrord.cli.server.access.Permissions;
+import io.kmirrord.cli.server.http.ApiRequest;
+import io.kmirrord.cli.server.http.ApiResponse;
+import io.kmirrord.cli.server.http.HttpListener;
+import io.kmirrord.cli.server.http.Slots;
+import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statetopic.StateTopicConfig;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Handles the requests of the admin API: Kafka authenticates and authorizes the caller, and the operation then runs as the server's own
+ * principal. Thread-safe; blocks.
+ */
+public final class AdminApi implements AutoCloseable {
+    private static final String ANONYMOUS = "User:ANONYMOUS";
+
+    private final Invocation server;
+    private final Permissions.Source kafka;
+    private final boolean evaluation;
+    private final String claim;
+    private final LoginThrottle logins;
+    private final Slots requests = new Slots(HttpListener.MAX_REQUESTS, 4);
+    private final Operations operations = new Operations();
+    private final JsonNode openApi = OpenApi.document();
+
+    /**
+     * Connects to nothing yet.
+     *
+     * @param server its notes are the server's log
+     * @param evaluation whether callers are not authenticated
+     * @param claim of a JWT, which names the principal
+     */
+    public AdminApi(Invocation server, Permissions.Source kafka, boolean evaluation, String claim) {
+        this.server = server;
+        this.kafka = kafka;
+        this.evaluation = evaluation;
+        this.claim = claim;
+        this.logins = new LoginThrottle(server.clock());
+    }
+
+    /** Returns the response; only a bug is thrown. */
+    public ApiResponse handle(ApiRequest request) {
+        if (request.method().equals("GET") && request.path().equals(OpenApi.PATH)) {
+            return ApiResponse.ok(openApi);
+        }
+        Map<String, Route.Target> routes = Route.at(request.path());
+        Route.Target target = routes.get(request.method());
+        if (target == null) {
+            ApiResponse missing = ApiResponse.of(CliError.API_NOT_FOUND.with("route"));
+            return routes.isEmpty()
+                    ? missing
+                    : new ApiResponse(405, missing.body(), Map.of("Allow", String.join(", ", routes.keySet())));
+        }
+        // A rejected user name is not logged, because it can be a mistyped password.
+        String principal = "-";
+        ApiResponse response;
+        try {
+            Optional<Credentials> credentials =
+                    evaluation ? Optional.empty() : Optional.of(Credentials.of(request.header("authorization"), claim));
+            try (Permissions caller = login(server.cluster(), request, credentials)) {
+                principal = principal(credentials);
+                response = new Call(request, target, credentials, caller).limited();
+            }
+        } catch (CliException e) {
+            response = ApiResponse.of(e);
+        }
+        log(request, principal, request.method() + " " + target.path() + " " + response.status());
+        return response;
+    }
+
+    private Permissions login(Endpoint cluster, ApiRequest request, Optional<Credentials> credentials) {
+        return logins.attempt(
+                request.address(), principal(credentials), () -> kafka.open(config(cluster), credentials));
+    }
+
+    /** The error would show the server's files to a caller who is not authenticated yet. */
+    private StateTopicConfig config(Endpoint cluster) {
+        try {
+            return cluster.config();
+        } catch (CliException e) {
+            server.note(e.detail());
+            throw CliError.CANNOT_SERVE.with("the server's client configuration cannot be read; see its log");
+        }
+    }
+
+    private static String principal(Optional<Credentials> credentials) {
+        return credentials.map(Credentials::principal).orElse(ANONYMOUS);
+    }
+
+    private void log(ApiRequest request, String principal, String text) {
+        server.note(Durations.utc(server.clock().millis()) + " " + request.address() + " " + principal + " "
+                + Printable.line(text));
+    }
+
+    @Override
+    public void close() {
+        operations.close();
+    }
+
+    /** The request of an authenticated caller. */
+    private final class Call {
+        private final ApiRequest request;
+        private final Route.Target target;
+        private final Optional<Credentials> credentials;
+        private final Permissions caller;
+        private final String principal;
+        private final String mirror;
+
+        Call(ApiRequest request, Route.Target target, Optional<Credentials> credentials, Permissions caller) {
+            this.request = request;
+            this.target = target;
+            this.credentials = credentials;
+            this.caller = caller;
+            this.principal = principal(credentials);
+            this.mirror = target.mirror();
+        }
+
+        ApiResponse limited() {
+            if (!requests.take(principal)) {
+                throw requests.exhausted("requests", "principal");
+            }
+            try (LazyState state = new LazyState(this::open)) {
+                return respond(state);
+            } catch (CliException e) {
+                ApiResponse failed = ApiResponse.of(e);
+                // The server's own trouble with Kafka can name its principal, addresses and any record.
+                return failed.status() >= 500 || failed.status() == 409
+                        ? failure(e, () -> new Disclosure(Visibility.NONE, mirror, true))
+                        : failed;
+            } finally {
+                requests.release(principal);
+            }
+        }
+
+        private ApiResponse respond(LazyState state) {
+            new AccessRules(caller, mirror).requireRole(target.route());
+            Input input = Input.of(target.route(), request);
+            if (target.route() == Route.OPERATION) {
+                Receipt found = operations
+                        .find(state, mirror, target.id())
+                        .filter(one ->
+                                caller.isAdministrator() || one.operation().by().equals(principal))
+                        .orElseThrow(() -> CliError.API_NOT_FOUND.with("operation"));
+                return ApiResponse.ok(shown(state, found));
+            }
+            if (input.isQuery()) {
+                return query(state, input);
+            }
+            String id = Operations.id(principal, mirror, request.header("idempotency-key"));
+            Receipt receipt =
+                    operations.submit(invocation(Optional.empty()), state, input, id, () -> admit(state, input));
+            return new ApiResponse(
+                    202,
+                    shown(state, receipt),
+                    Map.of("Location", receipt.operation().url()));
+        }
+
+        private ApiResponse query(LazyState state, Input input) {
+            Actions.Action action = admit(state, input);
+            Supplier<Disclosure> disclosure = () -> disclosure(state, input.quotesCoordinator());
+            if (target.route() != Route.CREATE) {
+                // If it cannot be opened, the disclosure of that error must not try again.
+                state.get();
+            }
+            try {
+                return ApiResponse.ok(shown(action.run(state), disclosure));
+            } catch (CliException e) {
+                return failure(e, disclosure);
+            }
+        }
+
+        /** Completes the authorization with what the state topic says about the mirror. */
+        private Actions.Action admit(LazyState state, Input input) {
+            Optional<Endpoint> peer = Optional.empty();
+            if (!EnumSet.of(Route.LIST, Route.CREATE, Route.HISTORY).contains(target.route())) {
+                MirrorSnapshot facts = state.get()
+                        .readToEnd(view -> view.mirror(mirror).map(found -> MirrorSnapshot.of(view, mirror)))
+                        .orElseThrow(() -> AccessRules.unknown(mirror));
+                new AccessRules(caller, mirror).requireScope(input, facts);
+                if (target.route().role == Route.Role.ADMINISTRATOR_OF_BOTH) {
+                    peer = Optional.of(authorizedPeer(input, facts));
+                }
+            }
+            return new Actions(invocation(peer), input).action();
+        }
+
+        private Endpoint authorizedPeer(Input input, MirrorSnapshot facts) {
+            if (server.cluster().name().isEmpty()) {
+                throw CliError.NO_PEER.withRemedy(
+                        "start the server with --cluster NAME", mirror, "the server's cluster has no name");
+            }
+            Endpoint peer = server.cluster()
+                    .peer(input.text(Field.PEER)
+                            .or(() -> Optional.ofNullable(
+                                    facts.definition().config().get(SourceSettings.PROFILE)))
+                            .orElseThrow(() -> CliError.NO_PEER.withRemedy(
+                                    "add the field peer", mirror, "it has no source profile")));
+            try (Permissions there = login(peer, request, credentials)) {
+                AccessRules.require(there.isAdministrator(), target.route().role.needs);
+            } catch (CliException e) {
+                AccessRules.require(e.error() != CliError.API_UNAUTHENTICATED, "credentials that both clusters accept");
+                throw e;
+            }
+            return peer;
+        }
+
+        private Destination open() {
+            Invocation call = invocation(Optional.empty());
+            return target.route().worksInOutage()
+                    ? call.openReadable(Optional.of(mirror).filter(name -> !name.isEmpty()))
+                    : call.open(target.route() == Route.CREATE);
+        }
+
+        private Invocation invocation(Optional<Endpoint> peer) {
+            Supplier<Stamp> stamps = () -> {
+                Stamp own = server.stamp();
+                return new Stamp(
+                        own.operationId(),
+                        own.nowMs(),
+                        new Operator(
+                                principal, request.address(), own.operator().clientVersion()));
+            };
+            return new Invocation(
+                    mirror,
+                    new CallerEndpoint(server.cluster(), peer),
+                    server.destinations(),
+                    server.clock(),
+                    stamps,
+                    line -> log(request, principal, line),
+                    false);
+        }
+
+        private ApiResponse failure(CliException failure, Supplier<Disclosure> disclosure) {
+            log(request, principal, failure.detail());
+            ApiResponse whole = ApiResponse.of(failure);
+            return new ApiResponse(whole.status(), shown(whole.body(), disclosure), whole.headers());
+        }
+
+        private Object shown(LazyState state, Receipt receipt) {
+            OperationReport operation = receipt.operation();
+            return operation.exitCode() == null
+                    ? operation
+                    : shown(operation, () -> disclosure(state, receipt.quotesCoordinator()));
+        }
+
+        private Object shown(Object document, Supplier<Disclosure> disclosure) {
+            return caller.isAdministrator() ? document : disclosure.get().apply(document);
+        }
+
+        private Disclosure disclosure(LazyState state, boolean quotesCoordinator) {
+            return new Disclosure(Visibility.of(caller, state.get(), mirror), mirror, quotesCoordinator);
+        }
+    }
+}

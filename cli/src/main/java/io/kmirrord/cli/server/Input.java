@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.server.http.ApiRequest;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The checked fields of a request: the query of a GET, otherwise its JSON body. Immutable. */
+record Input(Route route, Map<Field, JsonNode> values) {
+    private static final Duration MAX_WAIT = Duration.ofHours(1);
+
+    /** Rejects whatever it would otherwise ignore, because a misspelled {@code topics} or {@code dryRun} would widen an operation. */
+    static Input of(Route route, ApiRequest request) {
+        if (route.changes() ? !request.query().isEmpty() : !request.body().isEmpty()) {
+            throw CliError.API_BAD_REQUEST.with(
+                    route.method + " takes its fields in the " + (route.changes() ? "body" : "query"));
+        }
+        Map<Field, JsonNode> values = new EnumMap<>(Field.class);
+        request.query().forEach((key, texts) -> values.put(field(route, key), ofQuery(field(route, key), texts)));
+        if (!request.body().isEmpty()) {
+            body(request).properties().forEach(one -> values.put(field(route, one.getKey()), one.getValue()));
+        }
+        values.forEach((field, value) -> {
+            if (!field.kind.accepts(value)) {
+                throw CliError.API_BAD_REQUEST.with(field.key + " must be " + field.kind.accepted);
+            }
+        });
+        return new Input(route, values);
+    }
+
+    private static Field field(Route route, String key) {
+        return route.fields.stream()
+                .filter(field -> field.key.equals(key))
+                .findFirst()
+                .orElseThrow(() -> CliError.API_BAD_REQUEST.with("unknown field '" + key + "'; accepted: "
+                        + route.fields.stream().map(field -> field.key).toList()));
+    }
+
+    private static JsonNode ofQuery(Field field, List<String> texts) {
+        if (field.kind == Field.Kind.LIST || texts.size() != 1) {
+            return Json.MAPPER.valueToTree(texts);
+        }
+        return field.kind == Field.Kind.TEXT
+                ? TextNode.valueOf(texts.get(0))
+                : parse(texts.get(0), field.key + " must be " + field.kind.accepted);
+    }
+
+    private static JsonNode body(ApiRequest request) {
+        String expected =
+                "the body must be one JSON object without duplicate fields, with Content-Type: application/json";
+        JsonNode body = parse(request.body(), expected);
+        if (!body.isObject() || !request.header("content-type").matches("(?i)application/json *(;.*)?")) {
+            throw CliError.API_BAD_REQUEST.with(expected);
+        }
+        return body;
+    }
+
+    private static JsonNode parse(String text, String expected) {
+        try {
+            return Json.MAPPER
+                    .reader()
+                    .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(text);
+        } catch (JsonProcessingException e) {
+            throw CliError.API_BAD_REQUEST.with(expected);
+        }
+    }
+
+    /** Returns whether a field is present and not false. */
+    boolean has(Field field) {
+        return values.containsKey(field) && !BooleanNode.FALSE.equals(values.get(field));
+    }
+
+    Optional<String> text(Field field) {
+        return Optional.ofNullable(values.get(field)).map(JsonNode::asText);
+    }
+
+    Optional<Long> number(Field field) {
+        return Optional.ofNullable(values.get(field)).map(JsonNode::asLong);
+    }
+
+    List<String> list(Field field) {
+        return Stream.ofNullable(values.get(field))
+                .flatMap(JsonNode::valueStream)
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    TopicPatterns patterns(Field field) {
+        return Patterns.parse(list(field));
+    }
+
+    Map<String, String> settings() {
+        Map<String, String> settings = new TreeMap<>();
+        Stream.ofNullable(values.get(Field.SET))
+                .flatMap(JsonNode::propertyStream)
+                .forEach(one ->
+                        settings.put(one.getKey(), one.getValue().asText().trim()));
+        return settings;
+    }
+
+    Set<String> accepted() {
+        return list(Field.ACCEPT).stream()
+                .map(name -> name.toUpperCase(Locale.ROOT))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    Duration duration(Field field, Duration absent) {
+        Duration value = text(field).map(Durations::parse).orElse(absent);
+        if (value.compareTo(MAX_WAIT) > 0) {
+            throw CliError.API_BAD_REQUEST.with(field.key + " must be at most 1h");
+        }
+        return value;
+    }
+
+    /** Returns whether the request changes nothing, and gets its result in the response. */
+    boolean isQuery() {
+        return !route.changes() || has(Field.DRY_RUN);
+    }
+
+    /** Returns whether the result quotes the coordinator, whose texts can name any topic, group or transactional id of both clusters. */
+    boolean quotesCoordinator() {
+        return has(Field.CONSISTENT)
+                || switch (route) {
+                    case LIST,
+                            DESCRIBE,
+                            LAG,
+                            PLAN_FAILOVER,
+                            PLAN_PROMOTE,
+                            CONFIG,
+                            DELETE,
+                            STOP,
+                            PAUSE,
+                            RESUME,
+                            RECOVER,
+                            FAILOVER -> false;
+                    default -> true;
+                };
+    }
+
+    void requireWith(Field needed, Field... fields) {
+        for (Field field : fields) {
+            if (has(field) && !has(needed)) {
+                throw CliError.API_BAD_REQUEST.with(field.key + " requires " + needed.key);
+            }
+        }
+    }
+
+    void requireNotBoth(Field one, Field other) {
+        if (has(one) && has(other)) {
+            throw CliError.CONTRADICTION.with(one.key, other.key);
+        }
+    }
+
+    /** Returns the same text for requests that differ only in their spacing and the order of their fields. */
+    String canonical() {
+        Map<String, Object> sorted = new TreeMap<>();
+        values.forEach((field, value) -> sorted.put(field.key, field == Field.SET ? settings() : value));
+        return route.verb() + Json.MAPPER.valueToTree(sorted);
+    }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.report.ErrorReport;
+import io.kmirrord.cli.report.Report;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of an accepted request. Immutable.
+ *
+ * @param by the authenticated principal
+ * @param at in UTC, when it was accepted
+ * @param exitCode as of {@code mirrorctl}; null until it has ended
+ * @param truncated whether lists or texts were shortened to be stored
+ */
+record OperationReport(
+        String id,
+        String url,
+        String mirror,
+        String verb,
+        String by,
+        String at,
+        State state,
+        @Nullable Integer exitCode,
+        @Nullable JsonNode result,
+        ErrorReport.@Nullable Body error,
+        boolean truncated) {
+    enum State {
+        RUNNING,
+        SUCCEEDED,
+        /** Rejected, timed out or only partly done. */
+        FAILED,
+        /** It has no result, and this server is not running it. */
+        UNKNOWN
+    }
+
+    OperationReport ended(Object document) {
+        int code = document instanceof Report report ? report.exitCode() : ExitCode.OK;
+        return new OperationReport(
+                id,
+                url,
+                mirror,
+                verb,
+                by,
+                at,
+                code == ExitCode.OK ? State.SUCCEEDED : State.FAILED,
+                code,
+                Json.MAPPER.valueToTree(document),
+                null,
+                false);
+    }
+
+    OperationReport failed(CliException failure) {
+        return new OperationReport(
+                id,
+                url,
+                mirror,
+                verb,
+                by,
+                at,
+                State.FAILED,
+                failure.exitCode(),
+                null,
+                ErrorReport.of(failure).error(),
+                false);
+    }
+
+    OperationReport unknown() {
+        return new OperationReport(
+                id,
+                url,
+                mirror,
+                verb,
+                by,
+                at,
+                State.UNKNOWN,
+                null,
+                null,
+                ErrorReport.of(CliError.API_RESULT_UNKNOWN.with(mirror)).error(),
+                false);
+    }
+}

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server.access;
+
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.AnswerLimit;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.CreatePartitionsOptions;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** Obtains the decisions of Kafka's authorizer through an Admin client that has the caller's credentials. Nothing is cached. */
+public final class KafkaPermissions implements Permissions {
+    private static final int TIMEOUT_MS = 20_000;
+
+    /** Matches few ACLs or none: only the error of the request matters. */
+    private static final AclBindingFilter PROBE = new AclBindingFilter(
+            new ResourcePatternFilter(ResourceType.TOPIC, Permissions.resource(""), PatternType.LITERAL),
+            AccessControlEntryFilter.ANY);
+
+    private final Admin admin;
+    private boolean administrator;
+
+    private KafkaPermissions(Map<String, Object> client) {
+        Map<String, Object> properties = new HashMap<>(client);
+        // A switchover recognizes it by this, and does not move it with the applications.
+        properties.put(AdminClientConfig.CLIENT_ID_CONFIG, "kmirrord-mirrorctl");
+        properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
+        properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MS / 2);
+        admin = AnswerLimit.of(Admin.create(properties));
+    }
+
+    /**
+     * Checks, as the server's own principal, that a cluster can be served.
+     *
+     * @throws CliException CANNOT_SERVE, UNREACHABLE
+     */
+    public static void requireServable(StateTopicConfig cluster, boolean evaluation) {
+        try (KafkaPermissions own = new KafkaPermissions(cluster.clientProperties())) {
+            own.requireAuthorizer(!evaluation);
+        }
+        if (!evaluation) {
+            Credentials.requireSasl(cluster.clientProperties());
+        }
+    }
+
+    /** Implements {@link Permissions.Source}. */
+    public static Permissions open(StateTopicConfig cluster, Optional<Credentials> caller) {
+        KafkaPermissions opened = new KafkaPermissions(
+                caller.map(one -> one.replacing(cluster.clientProperties())).orElse(cluster.clientProperties()));
+        try {
+            opened.authenticate(caller.isPresent());
+            return opened;
+        } catch (RuntimeException e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    private void authenticate(boolean secured) {
+        Set<AclOperation> allowed =
+                value(admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
+                        .authorizedOperations());
+        administrator = allowed != null && allowed.contains(AclOperation.ALTER);
+        // Without an authorizer everyone is an administrator, and brokers can be reconfigured while the server runs.
+        if (administrator || !secured) {
+            requireAuthorizer(secured);
+        }
+    }
+
+    private void requireAuthorizer(boolean expected) {
+        boolean present = passes(
+                admin.describeAcls(PROBE).values(),
+                SecurityDisabledException.class,
+                Set.of(ClusterAuthorizationException.class));
+        if (present && !expected) {
+            throw CliError.CANNOT_SERVE.withRemedy(
+                    "remove --evaluation", "the cluster has an authorizer, which --evaluation would bypass");
+        }
+        if (!present && expected) {
+            throw CliError.CANNOT_SERVE.withRemedy(
+                    "set authorizer.class.name on all nodes; for a trial without authentication, add --evaluation",
+                    "the cluster has no authorizer, so every caller could do everything");
+        }
+    }
+
+    @Override
+    public boolean isAdministrator() {
+        return administrator;
+    }
+
+    @Override
+    public Set<String> describable(Set<String> topics) {
+        if (administrator || topics.isEmpty()) {
+            return topics;
+        }
+        Set<String> unlisted = new HashSet<>(topics);
+        if (topics.size() > 1) {
+            // One request, whereas descriptions come in pages of 2,000 partitions.
+            unlisted.removeAll(value(admin.listTopics().names()));
+        }
+        Set<String> allowed = new HashSet<>(topics);
+        admin.describeTopics(unlisted).topicNameValues().forEach((topic, result) -> {
+            if (!isAuthorized(result)) {
+                allowed.remove(topic);
+            }
+        });
+        return allowed;
+    }
+
+    /**
+     * Kafka lists authorized operations only for existing topics, but it authorizes CreatePartitions before it looks a topic up. The
+     * request changes nothing: it only validates, and no topic can grow to one partition.
+     */
+    @Override
+    public boolean mayAlter(Set<String> topics) {
+        return administrator
+                || admin
+                        .createPartitions(
+                                topics.stream()
+                                        .collect(
+                                                Collectors.toMap(topic -> topic, topic -> NewPartitions.increaseTo(1))),
+                                new CreatePartitionsOptions().validateOnly(true))
+                        .values()
+                        .values()
+                        .stream()
+                        .allMatch(KafkaPermissions::isAuthorized);
+    }
+
+    private static boolean isAuthorized(KafkaFuture<?> result) {
+        return passes(
+                result,
+                TopicAuthorizationException.class,
+                Set.of(UnknownTopicOrPartitionException.class, InvalidPartitionsException.class));
+    }
+
+    /** Returns false for one error, and true for success or a harmless error. Any other error decides nothing, and is thrown. */
+    private static boolean passes(KafkaFuture<?> result, Class<?> negative, Set<Class<?>> harmless) {
+        Optional<Throwable> error = error(result);
+        if (error.isEmpty() || harmless.contains(error.get().getClass())) {
+            return true;
+        }
+        if (negative.isInstance(error.get())) {
+            return false;
+        }
+        throw failure(error.get());
+    }
+
+    private static <T> T value(KafkaFuture<T> result) {
+        error(result).ifPresent(cause -> {
+            throw failure(cause);
+        });
+        return result.toCompletionStage().toCompletableFuture().join();
+    }
+
+    private static Optional<Throwable> error(KafkaFuture<?> result) {
+        try {
+            result.get();
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            return Optional.of(Objects.requireNonNullElse(e.getCause(), e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.of(e);
+        }
+    }
+
+    /** Kafka's messages are left out, because the caller may not be authenticated. */
+    private static CliException failure(Throwable cause) {
+        if (cause instanceof UnsupportedSaslMechanismException) {
+            return CliError.API_UNAUTHENTICATED.with("the brokers do not accept this kind of credentials");
+        }
+        return cause instanceof SaslAuthenticationException
+                ? CliError.API_UNAUTHENTICATED.with("Kafka rejected the credentials")
+                : CliError.UNREACHABLE.withRemedy(
+                        "check the brokers and controllers, then retry; mirrorctl works without this check",
+                        "cannot check the permissions: " + cause.getClass().getSimpleName());
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+    }
+}

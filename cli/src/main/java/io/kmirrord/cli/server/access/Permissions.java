@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server.access;
+
+import io.kmirrord.statetopic.StateTopicConfig;
+import java.util.Optional;
+import java.util.Set;
+
+/** What one cluster allows an authenticated caller. For one thread; the methods block, and throw UNREACHABLE rather than guess. */
+public interface Permissions extends AutoCloseable {
+    /** Authenticates callers. Thread-safe. */
+    @FunctionalInterface
+    interface Source {
+        /**
+         * Connects as a caller.
+         *
+         * @param caller empty in an evaluation, which only a cluster without an authorizer admits
+         * @throws CliException API_UNAUTHENTICATED, CANNOT_SERVE, UNREACHABLE
+         */
+        Permissions open(StateTopicConfig cluster, Optional<Credentials> caller);
+    }
+
+    /** Returns the topic name whose ACLs stand for those of a mirror. No such topic needs to exist. */
+    static String resource(String mirror) {
+        return "__mirror_acl." + mirror;
+    }
+
+    /** Returns whether the caller has ALTER on the cluster, with which it could grant itself anything else. */
+    boolean isAdministrator();
+
+    /** Returns the names on which the caller has DESCRIBE, whether or not the topics exist. */
+    Set<String> describable(Set<String> topics);
+
+    /** Returns whether the caller has ALTER on all names, whether or not the topics exist. */
+    boolean mayAlter(Set<String> topics);
+
+    @Override
+    void close();
+}

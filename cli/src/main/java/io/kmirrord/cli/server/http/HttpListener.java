@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server.http;
+
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Json;
+import io.kmirrord.statetopic.kafka.Threads;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves one request on each connection. A request takes a thread only once it has arrived in full. Thread-safe. */
+public final class HttpListener implements AutoCloseable {
+    public static final int MAX_BODY_BYTES = 256 << 10;
+    public static final int MAX_REQUESTS = 16;
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
+    private static final int MAX_HEADER_BYTES = 16 << 10;
+    private static final Duration RECEIVE_TIME = Duration.ofSeconds(10);
+    private static final Duration SEND_TIME = Duration.ofSeconds(60);
+
+    private final Slots connections = new Slots(256, 64);
+    private final Slots requests = new Slots(MAX_REQUESTS, MAX_REQUESTS / 2);
+    private final ExecutorService workers = Threads.pool("mirrorctl-request", MAX_REQUESTS);
+    private final Function<ApiRequest, ApiResponse> handler;
+    private final EventLoopGroup loop;
+    private final Channel listening;
+
+    /** PEM files: a certificate chain, and its unencrypted PKCS #8 key. */
+    public record Tls(Path certificate, Path key) {
+        private SslContext context() {
+            try {
+                return SslContextBuilder.forServer(certificate.toFile(), key.toFile())
+                        .sslProvider(SslProvider.JDK)
+                        .protocols("TLSv1.3", "TLSv1.2")
+                        .build();
+            } catch (SSLException | IllegalArgumentException e) {
+                throw CliError.CANNOT_SERVE.withRemedy(
+                        "pass readable PEM files: the certificate chain as --tls-cert, and its unencrypted PKCS #8 key as --tls-key",
+                        e.getMessage());
+            }
+        }
+    }
+
+    /**
+     * Starts to listen.
+     *
+     * @param handler may block; called on several threads
+     * @throws CliException CANNOT_SERVE
+     */
+    public HttpListener(InetSocketAddress address, Optional<Tls> tls, Function<ApiRequest, ApiResponse> handler) {
+        Optional<SslContext> ssl = tls.map(Tls::context);
+        this.handler = handler;
+        this.loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        ChannelFuture bound = new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        accept(channel, ssl);
+                    }
+                })
+                .bind(address)
+                .awaitUninterruptibly();
+        this.listening = bound.channel();
+        if (!bound.isSuccess()) {
+            close();
+            throw CliError.CANNOT_SERVE.withRemedy(
+                    "choose another address with --listen",
+                    "cannot listen on " + address + ": " + bound.cause().getMessage());
+        }
+    }
+
+    public int port() {
+        return ((InetSocketAddress) listening.localAddress()).getPort();
+    }
+
+    /** Blocks until the listener is closed. */
+    public void await() throws InterruptedException {
+        Future<?> unused = listening.closeFuture().await();
+    }
+
+    private void accept(SocketChannel channel, Optional<SslContext> ssl) {
+        String address = channel.remoteAddress().getAddress().getHostAddress();
+        if (!connections.take(address)) {
+            Future<?> unused = channel.close();
+            return;
+        }
+        Future<?> unused = channel.closeFuture().addListener(closed -> connections.release(address));
+        ssl.ifPresent(context -> channel.pipeline().addLast(context.newHandler(channel.alloc())));
+        channel.pipeline()
+                .addLast(
+                        new HttpServerCodec(MAX_HEADER_BYTES, MAX_HEADER_BYTES, MAX_HEADER_BYTES),
+                        new HttpObjectAggregator(MAX_BODY_BYTES, true),
+                        new Exchange(address, closeAfter(channel, RECEIVE_TIME)));
+    }
+
+    private static Future<?> closeAfter(Channel channel, Duration time) {
+        Runnable close = () -> {
+            Future<?> unused = channel.close();
+        };
+        Future<?> deadline = channel.eventLoop().schedule(close, time.toMillis(), TimeUnit.MILLISECONDS);
+        Future<?> unused = channel.closeFuture().addListener(closed -> deadline.cancel(false));
+        return deadline;
+    }
+
+    private final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
+        private final String address;
+        private final Future<?> deadline;
+
+        Exchange(String address, Future<?> deadline) {
+            this.address = address;
+            this.deadline = deadline;
+        }
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, FullHttpRequest received) {
+            if (deadline.isDone()) {
+                // A pipelined request would get no response, so it must have no effect.
+                return;
+            }
+            deadline.cancel(false);
+            Channel channel = context.channel();
+            channel.config().setAutoRead(false);
+            try {
+                ApiRequest request = decode(received, address);
+                if (!requests.take(address)) {
+                    throw requests.exhausted("requests", "address");
+                }
+                workers.execute(() -> respond(channel, request));
+            } catch (CliException e) {
+                send(channel, ApiResponse.of(e));
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            // Only the type: the message of a TLS failure can quote a plaintext request with its credentials.
+            LOG.debug(
+                    "Closing the connection from {} after {}",
+                    address,
+                    cause.getClass().getName());
+            Future<?> unused = context.close();
+        }
+    }
+
+    private static ApiRequest decode(FullHttpRequest received, String address) {
+        if (received.decoderResult().isFailure()) {
+            throw CliError.API_BAD_REQUEST.with(
+                    "it is not HTTP/1.1, or its URL or headers exceed " + MAX_HEADER_BYTES + " bytes");
+        }
+        Map<String, String> headers = new HashMap<>();
+        received.headers()
+                .forEach(one -> headers.merge(
+                        one.getKey().toLowerCase(Locale.ROOT), one.getValue(), (first, next) -> first + ", " + next));
+        try {
+            QueryStringDecoder uri = new QueryStringDecoder(received.uri());
+            return new ApiRequest(
+                    received.method().name(),
+                    uri.rawPath(),
+                    uri.parameters(),
+                    headers,
+                    received.content().toString(StandardCharsets.UTF_8),
+                    address);
+        } catch (IllegalArgumentException e) {
+            throw CliError.API_BAD_REQUEST.with("its URL has an invalid escape");
+        }
+    }
+
+    private void respond(Channel channel, ApiRequest request) {
+        ApiResponse response =
+                ApiResponse.of(new CliException(ExitCode.INTERNAL, "internal error; see the server's log"));
+        try {
+            response = handler.apply(request);
+        } catch (RuntimeException e) {
+            LOG.error("The {} failed", request, e);
+        } finally {
+            requests.release(request.address());
+            send(channel, response);
+        }
+    }
+
+    private static void send(Channel channel, ApiResponse response) {
+        Future<?> unusedDeadline = closeAfter(channel, SEND_TIME);
+        byte[] body = (Json.of(response.body()) + "\n").getBytes(StandardCharsets.UTF_8);
+        FullHttpResponse sent = new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()), Unpooled.wrappedBuffer(body));
+        sent.headers()
+                .set("Content-Type", "application/json")
+                .set("Content-Length", body.length)
+                .set("Cache-Control", "no-store")
+                .set("X-Content-Type-Options", "nosniff")
+                .set("Connection", "close");
+        response.headers().forEach(sent.headers()::set);
+        Future<?> unused = channel.writeAndFlush(sent).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    @Override
+    public void close() {
+        workers.shutdownNow();
+        Future<?> unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import io.kmirrord.cli.cluster.TopicLookup;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.server.AdminApi;
+import io.kmirrord.cli.server.access.KafkaPermissions;
+import io.kmirrord.cli.server.http.HttpListener;
+import io.kmirrord.statetopic.StateTopicConfig;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.kafka.common.utils.Utils;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code mirrorctl serve}. The server's classes are loaded only when it runs. */
+@Command(
+        name = "serve",
+        description = {
+            "Serves the admin API of a cluster over HTTP.",
+            "Kafka authenticates each caller's Basic or Bearer credentials, and its ACLs decide which mirrors the caller may see and change. The operations run as the principal of --command-config. Switchover and failback need --cluster."
+        })
+final class ServeCommand extends ClusterVerb {
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST:PORT",
+            description = "Address to listen on; default ${DEFAULT-VALUE}. TLS is required except on loopback.")
+    private String listen = "127.0.0.1:8480";
+
+    @Option(names = "--tls-cert", paramLabel = "FILE", description = "The server's certificate chain, as PEM.")
+    private Optional<Path> certificate = Optional.empty();
+
+    @Option(
+            names = "--tls-key",
+            paramLabel = "FILE",
+            description = "The certificate's unencrypted PKCS #8 key, as PEM.")
+    private Optional<Path> key = Optional.empty();
+
+    @Option(
+            names = "--principal-claim",
+            paramLabel = "NAME",
+            description =
+                    "The claim of a Bearer token from which the brokers take the principal; default ${DEFAULT-VALUE}.")
+    private String claim = "sub";
+
+    @Option(
+            names = "--evaluation",
+            description =
+                    "Serve a cluster that has no authorizer: every caller may do everything, without credentials or TLS.")
+    private boolean evaluation;
+
+    @Override
+    int run() {
+        InetSocketAddress address = address();
+        if (certificate.isPresent() != key.isPresent()
+                || (key.isEmpty() && !evaluation && !address.getAddress().isLoopbackAddress())) {
+            throw CliError.CANNOT_SERVE.withRemedy(
+                    "pass both --tls-cert and --tls-key; only a loopback address can do without them",
+                    "TLS is not configured for " + listen);
+        }
+        Invocation server = invocation();
+        StateTopicConfig config = server.cluster().config();
+        try (TopicLookup lookup = server.destinations().topics(config)) {
+            note("connected to cluster " + lookup.clusterId());
+        }
+        KafkaPermissions.requireServable(config, evaluation);
+        if (evaluation) {
+            note("Warning: with --evaluation, anyone who can connect to " + listen
+                    + " can fail over or delete every mirror.");
+        }
+        try (AdminApi api = new AdminApi(server, KafkaPermissions::open, evaluation, claim);
+                HttpListener listener = new HttpListener(
+                        address, key.map(file -> new HttpListener.Tls(certificate.orElseThrow(), file)), api::handle)) {
+            note("listening on " + (key.isPresent() ? "https://" : "http://")
+                    + Utils.formatAddress(address.getHostString(), listener.port()));
+            listener.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return ExitCode.OK;
+    }
+
+    private InetSocketAddress address() {
+        int colon = listen.lastIndexOf(':');
+        int port = listen.matches(".+:[0-9]{1,5}") ? Integer.parseInt(listen.substring(colon + 1)) : -1;
+        InetSocketAddress address =
+                port < 0 || port > 65_535 ? null : new InetSocketAddress(listen.substring(0, colon), port);
+        if (address == null || address.isUnresolved()) {
+            throw CliError.CANNOT_SERVE.withRemedy(
+                    "pass --listen HOST:PORT, such as 0.0.0.0:8480 or [::1]:8480",
+                    "'" + listen + "' is not an address");
+        }
+        return address;
+    }
+}

@@ -1,0 +1,385 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.operation.Endpoint;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.plan.Operator;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.progress.GoalStatus;
+import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.server.access.Permissions;
+import io.kmirrord.cli.server.http.ApiRequest;
+import io.kmirrord.cli.server.http.ApiResponse;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.codec.StateCodec;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.testkit.process.Poll;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The mirror west has the topics orders and salaries, and the mirror merger has the topic bids. */
+final class AdminApiTest {
+    private static final Map<String, Set<String>> GRANTS = Map.of(
+            "admin",
+            Set.of(),
+            "owner",
+            Set.of("__mirror_acl.west", "__mirror_acl.merge", "orders", "salaries", "other"),
+            "partial",
+            Set.of("__mirror_acl.west", "orders"));
+
+    private final FakeCluster cluster = new FakeCluster();
+    private volatile long nowMs = FakeCluster.NOW_MS;
+    private AdminApi api = server();
+
+    private record Granted(boolean isAdministrator, Set<String> names) implements Permissions {
+        @Override
+        public Set<String> describable(Set<String> topics) {
+            return topics.stream().filter(names::contains).collect(Collectors.toSet());
+        }
+
+        @Override
+        public boolean mayAlter(Set<String> topics) {
+            return names.containsAll(topics);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private record Unnamed(Optional<String> name, StateTopicConfig config, List<String> peers) implements Endpoint {
+        @Override
+        public CliException naming(CliException failure) {
+            return failure;
+        }
+
+        @Override
+        public Endpoint peer(String other) {
+            throw new AssertionError(other);
+        }
+    }
+
+    private record Reply(int status, JsonNode body) {
+        String text() {
+            return body.toString();
+        }
+    }
+
+    private AdminApi server() {
+        InstantSource time = () -> Instant.ofEpochMilli(nowMs);
+        Invocation own = new Invocation(
+                "",
+                new Unnamed(Optional.empty(), StateTopicConfig.of("broker:9092"), List.of()),
+                cluster.destinations(),
+                time.withZone(ZoneOffset.UTC),
+                () -> new Stamp(UUID.randomUUID().toString(), nowMs, new Operator("server", "host", "0.1.0")),
+                line -> {},
+                false);
+        return new AdminApi(
+                own,
+                (config, caller) -> {
+                    String user = caller.orElseThrow().user();
+                    return new Granted(
+                            user.equals("admin"),
+                            Optional.ofNullable(GRANTS.get(user))
+                                    .orElseThrow(() -> CliError.API_UNAUTHENTICATED.with("rejected")));
+                },
+                false,
+                "sub");
+    }
+
+    @BeforeEach
+    void seed() {
+        cluster.state.seed(
+                Samples.mirror("west", "orders", "sal.*"),
+                Samples.mirror("merger", "bids"),
+                Samples.heartbeat(1, 0),
+                Samples.heartbeat(2, 0));
+        Map.of("orders", "west", "salaries", "west", "bids", "merger").forEach((topic, mirror) -> {
+            cluster.state.seed(
+                    Samples.desired(mirror, topic, Desired.MIRRORING),
+                    Samples.state(mirror, topic, 0, StateName.MIRRORING, 4));
+            cluster.topics.put(topic, Samples.facts(topic, 1));
+        });
+        cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic key
+                        && record.value() instanceof RecordValue.MirrorTopic value
+                ? List.of(Samples.state(
+                        key.mirror(),
+                        key.topic(),
+                        0,
+                        StateName.valueOf(value.desired().name()),
+                        10 + key.revision()))
+                : List.of());
+    }
+
+    @AfterEach
+    void close() {
+        api.close();
+    }
+
+    private void restart() {
+        api.close();
+        api = server();
+    }
+
+    private Reply send(String user, String request) {
+        return send(user, request, UUID.randomUUID().toString());
+    }
+
+    /** Also checks the response against the OpenAPI document, without tolerating undocumented fields. */
+    private Reply send(String user, String request, String key) {
+        String[] parts = request.replace('\'', '"').split(" ", 3);
+        QueryStringDecoder uri = new QueryStringDecoder("/v1/" + parts[1]);
+        String login = Base64.getEncoder().encodeToString((user + ":secret").getBytes(StandardCharsets.UTF_8));
+        ApiResponse response = api.handle(new ApiRequest(
+                parts[0],
+                uri.rawPath(),
+                uri.parameters(),
+                Map.of("authorization", "Basic " + login, "content-type", "application/json", "idempotency-key", key),
+                parts.length > 2 ? parts[2] : "",
+                "192.0.2.1"));
+        Reply reply = new Reply(response.status(), Json.MAPPER.valueToTree(response.body()));
+        JsonNode document = OpenApi.document();
+        document.at("/components/schemas").forEach(one -> ((ObjectNode) one).put("additionalProperties", false));
+        ObjectNode schema = document.path("paths")
+                .path(Objects.requireNonNull(Route.at(uri.rawPath()).get(parts[0]))
+                        .route()
+                        .path)
+                .path(parts[0].toLowerCase(Locale.ROOT))
+                .requiredAt("/responses/" + (reply.status() < 300 ? reply.status() : "default")
+                        + "/content/application~1json/schema")
+                .deepCopy();
+        schema.set("components", document.get("components"));
+        assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+                        .getSchema(schema)
+                        .validate(reply.body()))
+                .as(reply.text())
+                .isEmpty();
+        return reply;
+    }
+
+    /** Repeats a request until its operation has ended. */
+    private Reply run(String user, String request, String key) {
+        return Poll.some(
+                        Duration.ofMinutes(1),
+                        () -> Optional.of(send(user, request, key))
+                                .filter(reply ->
+                                        !reply.body().path("state").asText().equals("RUNNING")))
+                .orElseThrow();
+    }
+
+    private Desired desired(String topic) {
+        return cluster.state.view().desired("west", topic).orElseThrow().state();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        400 | admin | POST mirrors/west/failover
+        400 | admin | DELETE mirrors/west {'yes':false}
+        400 | admin | POST mirrors/west/failover {'yes':'true'}
+        400 | admin | POST mirrors/west/failover {'yes':true,'topic':['orders']}
+        400 | admin | POST mirrors/west/failover {'yes':true,'topics':[]}
+        400 | admin | POST mirrors/west/failover {'yes':true,'topics':null}
+        400 | admin | POST mirrors/west/failover {'yes':true,'exclude':['orders']}
+        400 | admin | POST mirrors/west/failover {'yes':true,'offsetGap':5}
+        400 | admin | POST mirrors/west/failover?dryRun=true {'yes':true}
+        400 | admin | POST mirrors/west/pause {'dryRun':true,'dryRun':false}
+        400 | admin | POST mirrors/west/pause {} {}
+        400 | admin | POST mirrors/west/pause {'timeout':'2h'}
+        400 | admin | GET mirrors/west/history?last=-1
+        400 | admin | PUT mirrors/new {'config':'mirror.properties'}
+        403 | owner | PATCH mirrors/west {'set':{'source.profile':'north'}}
+        403 | owner | PATCH mirrors/west {'unset':['groups.exclude']}
+        403 | owner | PATCH mirrors/west {'removeExclude':['bids']}
+        403 | owner | POST mirrors/west/start
+        403 | owner | POST mirrors/west/start {'topics':['other']}
+        403 | owner | GET mirrors/west/lag?topics=b.*
+        403 | partial | POST mirrors/west/pause
+        403 | partial | POST mirrors/west/pause {'topics':['salaries']}
+        403 | partial | POST mirrors/west/pause {'topics':['absent']}
+        404 | owner | POST mirrors/merger/pause
+        """)
+    void aRejectedRequestWritesNothing(int status, String user, String request) {
+        Reply reply = send(user, request);
+        assertThat(reply.status()).as(reply.text()).isEqualTo(status);
+        assertThat(cluster.state.written()).isEmpty();
+    }
+
+    @Test
+    void aHiddenMirrorLooksLikeAMissingOne() {
+        assertThat(send("owner", "GET mirrors/merge").text())
+                .isEqualTo(send("owner", "GET mirrors/merger").text().replace("merger", "merge"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GET mirrors",
+                "GET mirrors/west",
+                "GET mirrors/west/lag",
+                "GET mirrors/west/history",
+                "GET mirrors/west/plans/failover",
+                "GET mirrors/west/plans/promote",
+                "POST mirrors/west/failover {'yes':true,'topics':['orders'],'timeout':'1s'}"
+            })
+    void hiddenNamesAppearNowhere(String request) {
+        List<Skipped> skipped = List.of(
+                new Skipped("topic", "bids", "IN_ANOTHER_MIRROR", "topic 'bids' belongs to mirror 'merger'"),
+                new Skipped("group", "auditors", "REFUSED", "auditors read bids"),
+                new Skipped("topic", "orders", "STREAMS_TOPICS_MISSING", "auditors lack a topic"));
+        cluster.state.seed(new StateRecord(
+                new RecordKey.SyncReport("west", "groups", 1),
+                new RecordValue.SyncReport(
+                        skipped, Map.of("IN_ANOTHER_MIRROR", 1, "REFUSED", 1, "STREAMS_TOPICS_MISSING", 1), nowMs)));
+        run("admin", "POST mirrors/west/pause", "pause");
+        assertThat(send("admin", "GET mirrors/west").text()).contains("bids", "merger", "auditors", "salaries");
+
+        Reply reply = run("partial", request, "key");
+
+        assertThat(reply.status()).as(reply.text()).isLessThan(300);
+        assertThat(reply.text()).contains("orders").doesNotContain("bids", "merger", "auditors", "salaries");
+    }
+
+    @Test
+    void anOwnerReadsTheSentencesAboutItsTopicsButNotThoseAboutOtherMirrors() {
+        assertThat(send("owner", "POST mirrors/west/pause {'dryRun':true}").text())
+                .contains("pause orders")
+                .doesNotContain(Disclosure.WITHHELD);
+        cluster.state.seed(Samples.desired("merger", "orders", Desired.MIRRORING));
+        assertThat(run("owner", "POST mirrors/west/start {'topics':['orders']}", "key")
+                        .text())
+                .contains("KM2003")
+                .doesNotContain("merger");
+    }
+
+    @Test
+    void aRepeatedRequestDoesNotUndoALaterOne() {
+        Reply paused = run("owner", "POST mirrors/west/pause", "first");
+        assertThat(desired("orders")).isEqualTo(Desired.PAUSED);
+        run("owner", "POST mirrors/west/resume", "second");
+        restart();
+
+        assertThat(run("owner", "POST mirrors/west/pause {}", "first").text())
+                .contains("SUCCEEDED")
+                .isEqualTo(paused.text());
+        assertThat(send("owner", "POST mirrors/west/pause", "second").status()).isEqualTo(422);
+        assertThat(send("owner", "POST mirrors/west/pause", "").status()).isEqualTo(400);
+        assertThat(desired("orders")).isEqualTo(Desired.MIRRORING);
+        assertThat(send("owner", "GET mirrors/west/history").body().findValuesAsText("by"))
+                .containsExactly("User:owner@192.0.2.1", "User:owner@192.0.2.1");
+        assertThat(send(
+                                "partial",
+                                "GET mirrors/west/operations/"
+                                        + paused.body().path("id").asText())
+                        .status())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void anOperationWhoseResultWasNotStoredIsNotRunAgain() {
+        cluster.state.lose(record -> record.value() instanceof RecordValue.Outcome outcome && outcome.done());
+        run("owner", "POST mirrors/west/pause", "first");
+        assertThat(cluster.run("resume", "west").exitCode()).isZero();
+        restart();
+
+        assertThat(run("owner", "POST mirrors/west/pause", "first").text()).contains("UNKNOWN", "KM5010");
+        assertThat(desired("orders")).isEqualTo(Desired.MIRRORING);
+    }
+
+    @Test
+    void nothingRunsWithoutAStoredReceipt() {
+        cluster.state.lose(record -> record.key() instanceof RecordKey.OperationOutcome);
+        for (int attempt = 0; attempt < 6; attempt++) {
+            assertThat(send("owner", "POST mirrors/west/pause", "key").status()).isEqualTo(503);
+        }
+        assertThat(cluster.state.written()).isEmpty();
+    }
+
+    @Test
+    void aLargeResultIsStoredWithItsFailures() {
+        List<PartitionResult> partitions = IntStream.range(0, 10_000)
+                .mapToObj(number -> new PartitionResult(
+                        "orders", number, "STOPPED", number == 9_999 ? GoalStatus.FAILED : GoalStatus.YES, "", ""))
+                .toList();
+        OperationReport ended = new OperationReport(
+                        "id",
+                        "url",
+                        "west",
+                        "stop",
+                        "User:ü",
+                        "now",
+                        OperationReport.State.RUNNING,
+                        null,
+                        null,
+                        null,
+                        false)
+                .ended(new ChangeReport(
+                        "stop",
+                        "west",
+                        ChangeReport.Phase.ENDED,
+                        List.of(),
+                        partitions,
+                        List.of("word ".repeat(9_000)),
+                        Map.of()));
+        cluster.state.seed(StateCodec.checked(
+                new Receipt("f", false, ended).record(new Stamp("id", nowMs, new Operator("a", "b", "c")))));
+
+        Reply stored = send("admin", "GET mirrors/west/operations/id");
+
+        assertThat(stored.text())
+                .hasSizeLessThan(8_192)
+                .contains("\"truncated\":true", "\"partition\":9999", "\"exitCode\":7");
+    }
+
+    @Test
+    void failedLoginsAreThrottledForAMinute() {
+        assertThat(IntStream.range(0, 6)
+                        .map(attempt -> send("unknown", "GET mirrors").status()))
+                .containsExactly(401, 401, 401, 401, 401, 429);
+        assertThat(send("owner", "GET mirrors").status()).isEqualTo(200);
+        nowMs = FakeCluster.NOW_MS + 60_000;
+        assertThat(send("unknown", "GET mirrors").status()).isEqualTo(401);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--listen=0.0.0.0:8480", "--tls-key=key.pem", "--listen=8480", "--listen=127.0.0.1:70000"})
+    void anUnsafeOrInvalidListenerIsRejected(String option) {
+        assertThat(cluster.runIn(Map.of(), "serve", option).err()).contains("KM1041");
+    }
+}

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.io.Json;
+import io.kmirrord.statemachine.settings.MirrorSetting;
+import io.kmirrord.statemachine.settings.Setting;
+import io.kmirrord.testkit.junit.Golden;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the published document and the reference page equal to the routes. */
+final class OpenApiTest {
+    private static final Path REFERENCE = Path.of("..", "docs", "reference");
+
+    @Test
+    void thePublishedDocumentIsTheServedOne() throws IOException {
+        Path file = REFERENCE.resolve("openapi.json");
+        String served = Json.of(OpenApi.document()) + "\n";
+        if (Boolean.getBoolean("golden.update")) {
+            Files.writeString(file, served);
+        }
+        assertThat(file)
+                .as("run this test with -Dgolden.update=true, and classify new fields in Disclosure")
+                .hasContent(served);
+    }
+
+    @Test
+    void theReferenceListsEveryRoute() throws IOException {
+        StringBuilder text = new StringBuilder("| route | needs | fields |\n|---|---|---|\n");
+        for (Route route : Route.values()) {
+            text.append("| `%s %s` | %s | %s |\n"
+                    .formatted(
+                            route.method,
+                            route.path,
+                            route.role.needs,
+                            code(route.fields.stream().map(field -> field.key))));
+        }
+        text.append("\nWithout ALTER on the cluster, only these settings can be changed: ")
+                .append(code(AccessRules.OWNER_SETTINGS.stream()))
+                .append(".\n");
+        Golden.checkPart(
+                REFERENCE.resolve("admin-api.md"),
+                "<!-- routes: written by OpenApiTest -->\n",
+                "<!-- end of routes -->\n",
+                text.toString());
+        assertThat(MirrorSetting.TABLE.rows()).map(Setting::key).containsAll(AccessRules.OWNER_SETTINGS);
+    }
+
+    private static String code(Stream<String> names) {
+        return names.map(name -> "`" + name + "`").collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class HttpListenerTest {
+    private static final String GET = "GET / HTTP/1.1\r\n\r\n";
+
+    private final Semaphore entered = new Semaphore(0);
+    private final CompletableFuture<ApiResponse> response = new CompletableFuture<>();
+    private final HttpListener listener =
+            new HttpListener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), request -> {
+                entered.release();
+                return response.join();
+            });
+
+    @AfterEach
+    void close() {
+        response.cancel(false);
+        listener.close();
+    }
+
+    private Socket send(String request) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.port());
+        socket.setSoTimeout(60_000);
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+        return socket;
+    }
+
+    private static String read(Socket socket) throws IOException {
+        try (socket) {
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void invalidAndIncompleteRequestsNeverReachTheHandler() throws IOException {
+        Socket incomplete = send("POST / HTTP/1.1\r\nContent-Length: 9\r\n\r\n{}");
+
+        assertThat(read(send("GET /?a=%zz HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 400");
+        assertThat(read(send("nonsense\r\n\r\n"))).startsWith("HTTP/1.1 400");
+        assertThat(read(send("POST / HTTP/1.1\r\nContent-Length: " + (HttpListener.MAX_BODY_BYTES + 1) + "\r\n\r\n")))
+                .startsWith("HTTP/1.1 413");
+        assertThat(read(incomplete)).isEmpty();
+        assertThat(entered.availablePermits()).isZero();
+    }
+
+    @Test
+    void requestsAboveTheLimitAreRejectedWhileTheOthersRun() throws IOException, InterruptedException {
+        List<Socket> running = new ArrayList<>();
+        while (running.size() < HttpListener.MAX_REQUESTS / 2) {
+            running.add(send(GET + GET));
+        }
+        assertThat(entered.tryAcquire(running.size(), 1, TimeUnit.MINUTES)).isTrue();
+
+        assertThat(read(send(GET))).startsWith("HTTP/1.1 429").contains("Retry-After: 1", "KM4010");
+
+        response.complete(ApiResponse.ok("done"));
+        for (Socket socket : running) {
+            assertThat(read(socket)).containsOnlyOnce("HTTP/1.1 200");
+        }
+        assertThat(read(send(GET))).contains("done");
+    }
+}
