@@ -65,7 +65,7 @@ final class EngineSources implements SourceAccess {
         Engine present = engine;
         return present == null
                 ? notYet()
-                : present.sourceState(mirror, (view, clusterId) -> RpoEvidence.unconfirmed(view))
+                : present.sourceState(mirror, (view, clusterId) -> RpoEvidence.unconfirmed(view, clusterId))
                         .thenApply(found -> found.orElse(Map.of()));
     }
 

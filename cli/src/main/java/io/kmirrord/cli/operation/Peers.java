@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /** Uses another cluster if it happens to be reachable, in commands that must also work without it. Blocks for a bounded time. */
 public final class Peers {
-    private static final Duration RESPONSE = Duration.ofSeconds(3);
+
     private static final Duration WORK = Duration.ofSeconds(15);
 
     private Peers() {}
@@ -29,10 +29,15 @@ public final class Peers {
      * Runs work on the state topic of a cluster, on another thread.
      *
      * @param name of the cluster; empty to search all named clusters for the id
+     * @param patience for its first response
      * @return empty if the cluster is not named, does not respond in time, or the work fails
      */
     public static <T> Optional<T> ifReachable(
-            Invocation call, Optional<String> name, String clusterId, Function<Destination, T> work) {
+            Invocation call,
+            Optional<String> name,
+            String clusterId,
+            Duration patience,
+            Function<Destination, T> work) {
         ExecutorService threads = Executors.newCachedThreadPool(task -> Threads.daemon("mirrorctl-peer", task));
         try {
             List<Callable<Endpoint>> searches = new ArrayList<>();
@@ -42,7 +47,7 @@ public final class Peers {
             if (searches.isEmpty()) {
                 return Optional.empty();
             }
-            Endpoint found = threads.invokeAny(searches, RESPONSE.toMillis(), TimeUnit.MILLISECONDS);
+            Endpoint found = threads.invokeAny(searches, patience.toMillis(), TimeUnit.MILLISECONDS);
             return Optional.of(threads.submit(() -> {
                         try (Destination state = call.destinations().open(found.config(), false, call.clock())) {
                             return work.apply(state);

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.operation;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.progress.PartitionResult;
@@ -11,7 +12,6 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.RpoReport;
-import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 /** Finds the RPO limits that may have been released although they are recorded as proven. It runs after the topics have opened. Blocks. */
 record RpoReleases(Invocation call, Destination destination, MirrorSnapshot facts) {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** Short, because the source of a failover is usually lost. */
+    private static final Duration SOURCE_RESPONSE = Duration.ofSeconds(3);
 
     /** Returns the topics of a stop for which no bound may be stated. */
     Set<String> doubted(List<PartitionResult> stopped) {
@@ -45,15 +48,17 @@ record RpoReleases(Invocation call, Destination destination, MirrorSnapshot fact
         }
         String source = facts.definition().sourceClusterId();
         if (source != null && !doubted.containsAll(limits.keySet())) {
-            Set<String> ended = Peers.ifReachable(
-                            call,
-                            Optional.empty(),
-                            source,
-                            state -> state.read(view -> notEnforced(view, limits.keySet())))
-                    .orElse(Set.of());
-            doubted.addAll(ended);
-            limits.keySet().retainAll(ended);
-            withdraw(limits);
+            Peers.ifReachable(call, Optional.empty(), source, SOURCE_RESPONSE, state -> ended(state, limits.keySet()))
+                    .ifPresent(ended -> {
+                        doubted.addAll(ended.orElse(limits.keySet()));
+                        if (ended.isEmpty()) {
+                            call.note(
+                                    "the source responds, but has no working daemon to tell whether it still enforces the RPO limits; start one and repeat the command for the bound");
+                        } else {
+                            limits.keySet().retainAll(ended.get());
+                            withdraw(limits);
+                        }
+                    });
         }
         return doubted;
     }
@@ -76,15 +81,35 @@ record RpoReleases(Invocation call, Destination destination, MirrorSnapshot fact
         return partitions;
     }
 
-    /** Returns the topics that the source's daemons do not list; none if their lists are missing or shortened. */
-    private Set<String> notEnforced(StateView source, Set<String> topics) {
-        List<RpoReport.Enforced> enforced = RpoEvidence.enforced(source).stream()
+    /** Returns the topics whose limit has ended; empty if that is unknown because the daemons are down, as for {@code kmirrord --release-rpo}. */
+    private Optional<Set<String>> ended(Destination source, Set<String> topics) {
+        Heartbeats heartbeats = call.heartbeats(source);
+        List<Integer> reporting = heartbeats.byNode().entrySet().stream()
+                .filter(one -> one.getValue().requests().contains(RpoPolicy.CAPABILITY))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (reporting.isEmpty()) {
+            return Optional.of(Set.of());
+        }
+        Set<Integer> working = call.waiter(source, PATIENCE.dividedBy(2), "the topics are open")
+                .until(
+                        () -> reporting.stream()
+                                .filter(node ->
+                                        call.heartbeats(source).problem(node).isEmpty())
+                                .collect(Collectors.toSet()),
+                        nodes -> !nodes.isEmpty());
+        return working.isEmpty()
+                ? Optional.empty()
+                : Optional.of(source.read(view -> notEnforced(RpoEvidence.enforced(view, working::contains), topics)));
+    }
+
+    /** Returns the topics that the source's daemons do not list; none if their lists are shortened. */
+    private Set<String> notEnforced(List<RpoReport.Enforced> listed, Set<String> topics) {
+        List<RpoReport.Enforced> enforced = listed.stream()
                 .filter(one ->
                         one.mirror().equals(facts.mirror()) && one.destination().equals(destination.clusterId()))
                 .toList();
-        if (source.heartbeats().values().stream()
-                        .noneMatch(one -> one.requests().contains(RpoPolicy.CAPABILITY))
-                || enforced.stream().anyMatch(one -> one.count() > one.topics().size())) {
+        if (enforced.stream().anyMatch(one -> one.count() > one.topics().size())) {
             return Set.of();
         }
         return topics.stream()

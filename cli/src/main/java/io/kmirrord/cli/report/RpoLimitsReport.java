@@ -58,7 +58,7 @@ public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource, Li
         return new RpoLimitsReport(
                 limits,
                 onSource,
-                RpoEvidence.enforced(view).stream()
+                RpoEvidence.enforced(view, node -> true).stream()
                         .map(one -> new Enforced(
                                 one.mirror(),
                                 one.destination(),

@@ -71,6 +71,11 @@ public final class LocalRelease {
 
     private int serve() {
         Response.RpoLimits present = await(bridge.describeRpoLimits());
+        if (present.viewOffset() < 0) {
+            out.accept(
+                    "Nothing was changed: this broker has not read the metadata log yet. Retry, or use another broker's host.");
+            return LocalFailover.UNREACHABLE;
+        }
         List<Response.LimitedTopic> selected = selected(present);
         List<String> unmatched = arguments.topics().unmatchedBy(names(selected));
         if (selected.isEmpty() || !unmatched.isEmpty()) {

@@ -111,7 +111,9 @@ public final class RpoSource {
     /** While the link is down, the destination cannot learn its principals. */
     private Map<String, List<UUID>> keepingPrincipals(Limit limit, List<UUID> topicIds) {
         Map<UUID, Limit> present = new HashMap<>();
-        describe().forEach(topic -> present.put(topic.topicId(), Limit.stored(topic.limit())));
+        describe()
+                .orElseThrow(() -> new IllegalArgumentException("the broker is still starting"))
+                .forEach(topic -> present.put(topic.topicId(), Limit.stored(topic.limit())));
         if (!present.keySet().containsAll(topicIds)) {
             throw new IllegalArgumentException("a concurrent command has released the RPO limit");
         }
@@ -137,7 +139,10 @@ public final class RpoSource {
     }
 
     private Duration watch() {
-        List<Response.LimitedTopic> topics = describe();
+        List<Response.LimitedTopic> topics = describe().orElse(null);
+        if (topics == null) {
+            return EVERY;
+        }
         Map<String, Double> ratios = new HashMap<>();
         List<RpoReport.Alarm> found = new ArrayList<>();
         for (Response.LimitedTopic topic : topics) {
@@ -160,14 +165,17 @@ public final class RpoSource {
         return next;
     }
 
-    private List<Response.LimitedTopic> describe() {
+    /** Returns nothing while a starting broker has not read the metadata log. */
+    private Optional<List<Response.LimitedTopic>> describe() {
         try {
-            return Calls.await(bridge::describeRpoLimits).topics();
+            return Optional.of(Calls.await(bridge::describeRpoLimits))
+                    .filter(seen -> seen.viewOffset() >= 0)
+                    .map(Response.RpoLimits::topics);
         } catch (NoAnswerException e) {
             if (e.reason() instanceof BridgeException refusal
                     && (refusal.code() == ErrorCode.UNSUPPORTED_VERSION
                             || refusal.code() == ErrorCode.UNSUPPORTED_BROKER)) {
-                return List.of(); // such a bridge enforces no limit
+                return Optional.of(List.of()); // such a bridge enforces no limit
             }
             used = Map.of();
             alarms.reportUnknown();

@@ -2,6 +2,7 @@
 package io.kmirrord.it.rpo;
 
 import static io.kmirrord.it.rpo.LinkedSites.CLOSED;
+import static io.kmirrord.it.rpo.LinkedSites.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +15,9 @@ import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,6 +69,7 @@ final class DisasterRound implements AutoCloseable {
     private final WriteLedger unlimited;
     private JsonNode details = MissingNode.getInstance();
     private long failoverNs;
+    private boolean inherited;
     private long electedNs = Long.MAX_VALUE;
 
     DisasterRound(Clusters clusters, TwoSites sites, long seed) {
@@ -143,6 +148,11 @@ final class DisasterRound implements AutoCloseable {
             topics.subList(0, 2).forEach(topic -> pair.awaitWrite("west", topic, CLOSED));
         }
         if (ending == Ending.RESTART_THEN_FAILOVER) {
+            // A source that responds without a daemon gets no bound.
+            await(
+                    "a daemon of the source",
+                    () -> pair.sites().site("west").daemons().byNode().values().stream()
+                            .anyMatch(DisasterRound::isReady));
             failOver();
         }
         KafkaCluster east = pair.sites().cluster("east");
@@ -162,6 +172,7 @@ final class DisasterRound implements AutoCloseable {
                 isStated(1, limitSeconds),
                 lost.stream().filter(one -> one.sentNs() > electedNs).count(),
                 control);
+        inherited = releaseSeconds == 0 && lost.stream().anyMatch(one -> one.sentNs() > electedNs);
         if (isStated(0, 0)) {
             assertThat(lostAtZero).as(mirror).isEmpty();
         }
@@ -175,6 +186,25 @@ final class DisasterRound implements AutoCloseable {
         }
         if (ending == Ending.OUTAGE_THEN_KILL || ending == Ending.FAILOVER_THEN_KILL) {
             assertThat(control).as(mirror).isGreaterThan(Duration.ofSeconds(limitSeconds));
+        }
+    }
+
+    /** Returns whether a new leader accepted writes without a confirmation. */
+    boolean hasInherited() {
+        return inherited;
+    }
+
+    boolean hasBoundUntilRelease() {
+        return releaseSeconds > 0 && isStated(1, limitSeconds);
+    }
+
+    private static boolean isReady(DaemonProcess daemon) {
+        try (InputStream page = URI.create("http://" + daemon.httpAddress().orElseThrow() + "/readyz")
+                .toURL()
+                .openStream()) {
+            return page.read() >= 0;
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -16,6 +16,7 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -53,6 +55,8 @@ final class RpoDisasterIT {
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
+
+    private static final List<DisasterRound> PLAYED = new ArrayList<>();
 
     private static LinkedSites pair;
 
@@ -197,9 +201,18 @@ final class RpoDisasterIT {
                 pair.west().startAll();
             }
             together(rounds, DisasterRound::afterTheRestart);
+            PLAYED.addAll(rounds);
             together(rounds, DisasterRound::remove);
         } finally {
             rounds.forEach(DisasterRound::close);
+        }
+    }
+
+    /** Timing decides what a single seed shows. */
+    @AfterAll
+    static void manySeedsIncludeAnInheritedTimeAndABoundUnderAnAutomaticRelease() {
+        if (PLAYED.size() >= 20) {
+            assertThat(PLAYED).anyMatch(DisasterRound::hasInherited).anyMatch(DisasterRound::hasBoundUntilRelease);
         }
     }
 

@@ -109,17 +109,21 @@ final class RpoOnCallIT {
                 .isEqualTo("pay-1,pay-2");
         pair.on("east", "rpo release west --topics pay-2 --yes");
         awaitNoRpoFinding("east", "west");
-        pair.on("east", "rpo set west --topics pay-2 --max 0 --yes");
+        pair.on("east", "rpo set west --topics pay-[23] --max 0 --yes");
+        Records.create(pair.west(), "pay-3", 1, 1);
+        pair.awaitFinding("east", "describe west", "RPO_NOT_IN_FORCE");
         JsonNode definition = pair.on("east", "export west");
 
-        pair.on("east", "switchover west --yes");
-        assertThat(pair.on("west", "export east").findValue("rpo")).hasSize(2).isEqualTo(definition.findValue("rpo"));
+        assertThat(pair.on("east", "switchover west --yes").path("notes").toString())
+                .contains("limit of 0 is not set for pay-3,");
+        pair.on("west", "rpo set east --topics pay-3 --yes --timeout 2m");
+        assertThat(pair.on("west", "export east").findValuesAsText("max")).containsExactly("60s", "0s");
         awaitNoRpoFinding("west", "east");
         pair.on("west", "switchover east --yes");
         awaitNoRpoFinding("east", "west");
 
         assertThat(pair.on("east", "export west")).isEqualTo(definition);
-        assertThat(stated("east", "west", "RPO limit 0 s")).isEqualTo("pay-2");
+        assertThat(stated("east", "west", "RPO limit 0 s")).isEqualTo("pay-2,pay-3");
         pair.awaitWrite("west", "pay-2", CLOSED);
     }
 
@@ -196,6 +200,7 @@ final class RpoOnCallIT {
     void withoutTheLinkALimitIsRaisedAndOutlastsARestartOfTheSource() {
         limited("raised", "", "5s");
         limited("daily", "", "24h");
+        limited("late", "", "5s");
         pair.cut();
         pair.awaitWrite("west", "raised", CLOSED);
         assertThat(pair.on("east", "rpo set raised --max 1h --yes")
@@ -206,6 +211,18 @@ final class RpoOnCallIT {
 
         pair.west().node(1).restart();
         pair.awaitWrite("west", "daily", ACCEPTED);
+        await(
+                "the new leader's alarm",
+                () -> pair.on("west", "list")
+                        .at("/rpo/onSource")
+                        .findValuesAsText("mirror")
+                        .contains("late"));
+        assertThat(pair.sites()
+                        .run(
+                                CliError.RPO_FAILED.exitCode(),
+                                "--cluster east rpo set late --max 1h --yes --timeout 20s"))
+                .as("a low limit records no time")
+                .contains("still rejects writes to late");
         assertThat(stated("east", "daily", "RPO limit 86400 s")).isEqualTo("daily");
         pair.heal();
         // The raise has kept the principals, so the new leader gets confirmations.

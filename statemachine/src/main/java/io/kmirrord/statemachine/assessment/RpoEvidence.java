@@ -129,20 +129,25 @@ public final class RpoEvidence {
         return findings;
     }
 
-    /** Returns the limits that this cluster enforces, as each of its daemons reports them. */
-    public static List<RpoReport.Enforced> enforced(StateView view) {
-        return reports(view, true, node -> true)
+    /** Returns the limits that this cluster enforces, as some nodes report them. */
+    public static List<RpoReport.Enforced> enforced(StateView view, IntPredicate nodes) {
+        return reports(view, true, nodes)
                 .flatMap(report -> report.enforced().stream())
                 .distinct()
                 .toList();
     }
 
-    /** Returns the mirror of each topic whose limit this cluster enforces without recent confirmations. */
-    public static Map<String, String> unconfirmed(StateView view) {
+    /**
+     * Returns the mirror of each topic whose limit this cluster enforces without recent confirmations. The limit of another destination
+     * counts only once half of it is used, because that mirror may merely lag.
+     */
+    public static Map<String, String> unconfirmed(StateView view, String destination) {
         Map<String, String> mirrors = new TreeMap<>();
         alarms(view, true, node -> true)
                 .forEach((mirror, topics) -> topics.keySet().forEach(topic -> mirrors.put(topic, mirror)));
-        enforced(view).forEach(limit -> limit.unconfirmed().forEach(topic -> mirrors.put(topic, limit.mirror())));
+        enforced(view, node -> true).stream()
+                .filter(limit -> limit.destination().equals(destination))
+                .forEach(limit -> limit.unconfirmed().forEach(topic -> mirrors.put(topic, limit.mirror())));
         return mirrors;
     }
 

@@ -21,10 +21,10 @@ public record RetryPolicy(long initialMs, long maxMs, int maxAttempts, double ji
         }
     }
 
-    /** Returns the policy with a lower maximum delay. The default number of attempts grows, so that they last as long. */
+    /** Returns the policy with a lower maximum delay. The number of attempts grows, so that they last as long. */
     public RetryPolicy within(long longestMs) {
         long cappedMs = Math.min(maxMs, longestMs);
-        long attempts = maxAttempts == DEFAULT.maxAttempts ? maxAttempts * (maxMs / cappedMs) : maxAttempts;
+        long attempts = maxAttempts * (maxMs / cappedMs);
         return new RetryPolicy(
                 Math.min(initialMs, cappedMs), cappedMs, (int) Math.min(Integer.MAX_VALUE, attempts), jitter);
     }

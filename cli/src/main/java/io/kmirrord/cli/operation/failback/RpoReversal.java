@@ -45,6 +45,13 @@ public record RpoReversal(Invocation call, ClusterPair pair, Direction direction
             direction.started().forEach(goal -> reversed.add(goal.topic()));
             RpoPolicy policy = copyPolicy(source, destination, reversed, notes);
             Map<String, RpoPolicy.Rule> wanted = RpoRules.wanted(policy, reversed);
+            List<String> unchecked = uncheckedAtZero(source, wanted);
+            if (!unchecked.isEmpty()) {
+                unchecked.forEach(wanted::remove);
+                notes.add("warning: the policy's RPO limit of 0 is not set for " + Texts.some(unchecked)
+                        + ", which did not have it; if their producers use no transactions, run `mirrorctl --cluster "
+                        + direction.returned().name() + " rpo set " + reverse + "`");
+            }
             if (!wanted.isEmpty()) {
                 prepare(source, destination, wanted);
                 notes.add(direction.active().name() + " enforces the RPO limit of " + Texts.some(wanted.keySet())
@@ -55,6 +62,26 @@ public record RpoReversal(Invocation call, ClusterPair pair, Direction direction
                     + "); run `mirrorctl --cluster " + direction.returned().name() + " rpo set " + reverse + "`");
         }
         return report.with(notes, Map.of());
+    }
+
+    /** The new source remembers no transactional producer, so only an earlier limit of 0 shows that a topic has none. */
+    private List<String> uncheckedAtZero(Destination source, Map<String, RpoPolicy.Rule> wanted) {
+        Set<String> checked = new TreeSet<>();
+        for (MirrorSnapshot forward : direction.active().mirrors()) {
+            source.read(view -> view.rpoLimits(forward.mirror())).forEach((topic, limit) -> {
+                StateView.DesiredTopic desired = forward.topics().get(topic);
+                if (limit.maxMs() == 0
+                        && limit.hasProof()
+                        && desired != null
+                        && desired.generation() == limit.generation()) {
+                    checked.add(forward.sourceName(topic));
+                }
+            });
+        }
+        return wanted.entrySet().stream()
+                .filter(one -> one.getValue().maxMs() == 0 && !checked.contains(one.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private RpoPolicy copyPolicy(

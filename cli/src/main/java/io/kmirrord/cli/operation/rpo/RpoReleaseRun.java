@@ -38,6 +38,9 @@ import java.util.stream.Collectors;
 public final class RpoReleaseRun extends RpoRun {
     private static final String VERB = "rpo release";
 
+    /** For the first response of a destination that may be lost, while the source stays closed. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
     private final boolean force;
 
     public RpoReleaseRun(Invocation call, Optional<String> peer, Consent consent, boolean force) {
@@ -127,7 +130,7 @@ public final class RpoReleaseRun extends RpoRun {
         if (!own.isEmpty()) {
             return;
         }
-        Map<String, String> others = source.cluster().readToEnd(RpoEvidence::unconfirmed);
+        Map<String, String> others = source.cluster().readToEnd(view -> RpoEvidence.unconfirmed(view, ""));
         others.values().removeIf(call.mirror()::equals);
         present.topics().stream()
                 .filter(one -> one.limit().isEnforced())
@@ -172,7 +175,8 @@ public final class RpoReleaseRun extends RpoRun {
         consent.require(call, VERB, steps);
         recorded(source.cluster(), names, Map.of(), () -> {
             effect = "the source may still enforce the limit";
-            untold.removeIf(destination -> Peers.ifReachable(call, peer, destination, state -> withdraw(state, stored))
+            untold.removeIf(destination -> Peers.ifReachable(
+                            call, peer, destination, PATIENCE, state -> withdraw(state, stored))
                     .orElse(false));
             release(source, present, stored);
         });

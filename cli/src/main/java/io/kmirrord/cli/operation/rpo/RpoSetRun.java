@@ -18,6 +18,7 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -38,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -167,6 +169,7 @@ public final class RpoSetRun extends RpoRun {
                             .withPrincipals(principals)
                             .at(Limit.Step.ENFORCED));
             if (proven || principals.isEmpty()) {
+                requireOpen(parties, names);
                 return principals;
             }
             present = parties.source().read(Quorum.ALL);
@@ -192,6 +195,25 @@ public final class RpoSetRun extends RpoRun {
                 && limits.stream().allMatch(one -> one.maxMs() <= rule.maxMs())
                 && limits.stream().anyMatch(one -> one.maxMs() < rule.maxMs())
                 && parties.source().daemonProblem(RpoPolicy.CAPABILITY).isEmpty();
+    }
+
+    /** A higher limit opens neither a leader without a confirmed time, nor one whose outage is longer still. */
+    private void requireOpen(Parties parties, List<String> names) {
+        Set<String> onSource = names.stream().map(parties.facts()::sourceName).collect(Collectors.toSet());
+        Function<StateView, List<String>> exceeded =
+                view -> RpoEvidence.onSource(view, node -> true).getOrDefault(call.mirror(), List.of()).stream()
+                        .filter(finding -> finding.code() == FindingCode.RPO_EXCEEDED)
+                        .flatMap(finding -> finding.scope().stream())
+                        .filter(onSource::contains)
+                        .toList();
+        call.note(VERB + " " + call.mirror() + ": checking that the source accepts writes");
+        List<String> closed =
+                parties.source().waiter().until(() -> parties.source().cluster().read(exceeded), List::isEmpty);
+        if (!closed.isEmpty()) {
+            throw new FailedException(
+                    "it still rejects writes to " + Texts.some(closed)
+                            + ", whose leaders know no confirmation within the new limit; restore replication, or release the limit");
+        }
     }
 
     private List<String> principalsIfLinked(Destination here) {

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds running topics whose source enforces an RPO limit that no destination confirms and that this mirror does not rely on, as after
+ * Finds running topics whose source enforces an RPO limit that no destination confirms and that this mirror has no record of, as after
  * the destination was rebuilt. Replication is healthy, with nothing to replicate. Thread-safe; blocks.
  */
 public record OrphanedLimits(MirrorCalls calls) implements PeriodicCheck.Work<Map<String, String>> {
-    /** Returns the running topics without a proven limit, by their names on the source. */
+    /** Returns the running topics without a recorded limit, by their names on the source. */
     @Override
     public Map<String, String> read(StateView view) {
         TopicNames names = view.mirror(calls.mirror())
@@ -28,8 +28,7 @@ public record OrphanedLimits(MirrorCalls calls) implements PeriodicCheck.Work<Ma
         Map<String, RpoLimit> limits = view.rpoLimits(calls.mirror());
         Map<String, String> topics = new HashMap<>();
         view.topics(calls.mirror()).forEach((topic, desired) -> {
-            RpoLimit limit = limits.get(topic);
-            if (desired.state() != Desired.STOPPED && (limit == null || !limit.hasProof())) {
+            if (desired.state() != Desired.STOPPED && !limits.containsKey(topic)) {
                 topics.put(names.source(topic).orElse(topic), topic);
             }
         });

@@ -58,10 +58,15 @@ public record ConfirmedTimes(List<Entry> entries) {
 
     /** Returns the times after an entry has replaced those of its partitions. */
     public ConfirmedTimes with(Entry newest) {
-        List<Entry> next = new ArrayList<>(List.of(newest));
+        return new ConfirmedTimes(Stream.concat(Stream.of(newest), without(newest.partitions()).entries().stream())
+                .toList());
+    }
+
+    public ConfirmedTimes without(Set<Integer> partitions) {
+        List<Entry> next = new ArrayList<>();
         for (Entry entry : entries) {
             Set<Integer> rest = new HashSet<>(entry.partitions());
-            rest.removeAll(newest.partitions());
+            rest.removeAll(partitions);
             if (!rest.isEmpty()) {
                 next.add(new Entry(entry.stamp(), rest));
             }

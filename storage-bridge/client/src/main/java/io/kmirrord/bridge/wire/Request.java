@@ -254,6 +254,7 @@ public sealed interface Request {
      * Partitions of which the destination has every record that is older than {@code ageMs}.
      *
      * @param attempt of the topic's RPO limit
+     * @param ageMs negative to remove the times of partitions that no longer meet a pending limit
      * @param leaderEpochs by partition
      */
     record ConfirmedTopic(UUID topicId, long attempt, long ageMs, Map<Integer, Integer> leaderEpochs) {}

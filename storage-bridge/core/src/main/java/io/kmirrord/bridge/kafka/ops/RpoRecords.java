@@ -74,8 +74,10 @@ record RpoRecords(ControllerEvents events, AllowedTopics allowed) {
         if (partitions.isEmpty() || limit.attempt() != report.attempt() || limit.step() == Limit.Step.RELEASED) {
             return List.of();
         }
-        ConfirmedTimes times = ConfirmedTimes.stored(FenceRecords.value(members, controller, timesKey(id)))
-                .with(new ConfirmedTimes.Entry(new ConfirmedTimes.Stamp(wallMs, report.ageMs()), partitions));
+        ConfirmedTimes before = ConfirmedTimes.stored(FenceRecords.value(members, controller, timesKey(id)));
+        ConfirmedTimes times = report.ageMs() < 0
+                ? before.without(partitions)
+                : before.with(new ConfirmedTimes.Entry(new ConfirmedTimes.Stamp(wallMs, report.ageMs()), partitions));
         ApiMessageAndVersion record = FenceRecords.config(timesKey(id), times.toText());
         return limit.isPending()
                         && IntStream.range(0, topic.partitions())

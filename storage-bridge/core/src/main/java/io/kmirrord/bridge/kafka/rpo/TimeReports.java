@@ -56,7 +56,14 @@ public final class TimeReports {
             Map<Integer, Admission> led = led(id, topic.getValue());
             releases |= limit.terms().releaseAfterMs() > 0 && !led.isEmpty();
             Map<Integer, Admission> due = due(id, limit, led, nowMs);
-            if (!due.isEmpty() && reports.size() < Limit.MAX_TOPICS) {
+            Map<Integer, Integer> relapsed = relapsed(id, limit, led, nowMs);
+            UUID topicId = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
+            if (reports.size() >= Limit.MAX_TOPICS) {
+                break;
+            }
+            if (!relapsed.isEmpty()) {
+                reports.add(new Request.ConfirmedTopic(topicId, limit.attempt(), -1, relapsed));
+            } else if (!due.isEmpty()) {
                 long oldestMs = due.values().stream()
                         .mapToLong(Admission::confirmedMs)
                         .min()
@@ -66,11 +73,8 @@ public final class TimeReports {
                     epochs.put(partition, admission.leaderEpoch());
                     reported.put(admission, oldestMs);
                 });
-                reports.add(new Request.ConfirmedTopic(
-                        new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()),
-                        limit.attempt(),
-                        Math.max(0, nowMs - oldestMs),
-                        epochs));
+                reports.add(
+                        new Request.ConfirmedTopic(topicId, limit.attempt(), Math.max(0, nowMs - oldestMs), epochs));
             }
         }
         if ((releases || !reports.isEmpty()) && controller.put(new Request.PutRpoTimes(wallMs, reports))) {
@@ -86,6 +90,19 @@ public final class TimeReports {
                 .removeIf(one ->
                         !leaders.leads(topicId, one.getKey(), one.getValue().leaderEpoch()));
         return led;
+    }
+
+    /** Returns the leader epochs of the partitions that met a pending limit earlier, and that enforcing it now would nearly close. */
+    private Map<Integer, Integer> relapsed(Uuid topicId, Limit limit, Map<Integer, Admission> led, long nowMs) {
+        Map<Integer, Integer> epochs = new HashMap<>();
+        led.forEach((partition, admission) -> {
+            if (limit.isPending()
+                    && gate.times().has(topicId, partition)
+                    && !admission.admits(nowMs, Limit.windowMs(limit.maxMs()) * 3 / 4)) {
+                epochs.put(partition, admission.leaderEpoch());
+            }
+        });
+        return epochs;
     }
 
     private Map<Integer, Admission> due(Uuid topicId, Limit limit, Map<Integer, Admission> led, long nowMs) {

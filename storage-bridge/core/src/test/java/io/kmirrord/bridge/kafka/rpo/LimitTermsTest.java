@@ -66,11 +66,15 @@ final class LimitTermsTest {
             writes++;
             configs.compute(
                     ConfirmedTimes.CONFIG_PREFIX + RpoGate.id(ID),
-                    (key, text) -> ConfirmedTimes.stored(text)
-                            .with(new ConfirmedTimes.Entry(
-                                    new ConfirmedTimes.Stamp(request.wallMs(), topic.ageMs()),
-                                    topic.leaderEpochs().keySet()))
-                            .toText());
+                    (key, text) -> topic.ageMs() < 0
+                            ? ConfirmedTimes.stored(text)
+                                    .without(topic.leaderEpochs().keySet())
+                                    .toText()
+                            : ConfirmedTimes.stored(text)
+                                    .with(new ConfirmedTimes.Entry(
+                                            new ConfirmedTimes.Stamp(request.wallMs(), topic.ageMs()),
+                                            topic.leaderEpochs().keySet()))
+                                    .toText());
         }
         load();
         return true;
@@ -215,6 +219,8 @@ final class LimitTermsTest {
         confirm(20, 30);
         pass(0);
         assertThat(writes).isOne();
+        pass(MAX_MS * 3 / 4);
+        assertThat(gate.times().has(RpoGate.id(ID), 0)).as("it lags again").isFalse();
     }
 
     @ParameterizedTest
