@@ -201,6 +201,24 @@ services:
     volumes:
       - ./config/clusters.properties:/etc/kmirrord/clusters.properties:ro
 
+  # The demo's clusters have no authorizer, so anyone who reaches this port can change east's mirrors.
+  api:
+    <<: *kmirrord
+    entrypoint: [mirrorctl, --cluster, east, serve, --listen, "0.0.0.0:8480", --evaluation]
+    depends_on:
+      east-1:
+        condition: service_healthy
+    healthcheck:
+      test: ["CMD", "healthcheck", "/v1/openapi.json", "8480"]
+      interval: 5s
+      start_period: 10m
+    environment:
+      MIRRORCTL_CLUSTERS: /etc/kmirrord/clusters.properties
+    ports:
+      - "127.0.0.1:8480:8480"
+    volumes:
+      - ./config/clusters.properties:/etc/kmirrord/clusters.properties:ro
+
   prometheus:
     image: prom/prometheus:v2.53.0@sha256:075b1ba2c4ebb04bc3a6ab86c06ec8d8099f8fda1c96ef6d104d9bb1def1d8bc
     restart: unless-stopped

@@ -74,6 +74,9 @@ final class ComposeDemoIT {
         eventually(() -> assertThat(query("sum(up)")).isEqualTo(4));
         eventually(() -> assertThat(query("sum(kmirrord_appended_bytes_total)")).isPositive());
 
+        assertThat(json(URI.create("http://127.0.0.1:8480/v1/mirrors")).findValuesAsText("mirror"))
+                .containsExactly("west");
+
         for (String step : steps) {
             follow(step);
         }
@@ -152,9 +155,12 @@ final class ComposeDemoIT {
     private static double query(String expression) throws IOException {
         URI page = URI.create(
                 "http://127.0.0.1:9090/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8));
+        return json(page).requiredAt("/data/result/0/value/1").asDouble();
+    }
+
+    private static JsonNode json(URI page) throws IOException {
         try (InputStream body = page.toURL().openStream()) {
-            JsonNode response = new ObjectMapper().readTree(body);
-            return response.requiredAt("/data/result/0/value/1").asDouble();
+            return new ObjectMapper().readTree(body);
         }
     }
 

@@ -116,7 +116,7 @@ final class ComposeFileTest {
     void portsAreOpenOnThisHostAlone() {
         List<String> ports = new ArrayList<>();
         services("").forEach(service -> ports.addAll(texts(service.getValue().path("ports"))));
-        assertThat(ports).hasSize(6).doesNotHaveDuplicates().allMatch(port -> port.startsWith("127.0.0.1:"));
+        assertThat(ports).hasSize(7).doesNotHaveDuplicates().allMatch(port -> port.startsWith("127.0.0.1:"));
     }
 
     @Test
