@@ -253,7 +253,8 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
                                         log.logStart(),
                                         log.leo(),
                                         start,
-                                        at.base().sourceLogEnd())
+                                        at.base().sourceLogEnd(),
+                                        core.memory().offsetGaps()::without)
                                 .shrink());
         Step step = !log.isEmpty() && (shrinks || isHistory(log))
                 ? on.measure(log, restart, "the source keeps much less than this copy, and begins behind it")

@@ -56,6 +56,10 @@ public record OffsetGaps(List<Range> source, long own) {
         return used;
     }
 
+    public static OffsetGaps of(PartitionState state) {
+        return state instanceof PartitionState.Led led ? led.core().memory().offsetGaps() : NONE;
+    }
+
     OffsetGaps withOwn(long size) {
         return new OffsetGaps(source, size);
     }

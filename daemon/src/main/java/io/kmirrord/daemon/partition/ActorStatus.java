@@ -80,6 +80,6 @@ public record ActorStatus(
     }
 
     public OffsetGaps offsetGaps() {
-        return state instanceof PartitionState.Led led ? led.core().memory().offsetGaps() : OffsetGaps.NONE;
+        return OffsetGaps.of(state);
     }
 }

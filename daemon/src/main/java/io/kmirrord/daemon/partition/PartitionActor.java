@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.LongPause;
 import io.kmirrord.statemachine.Machine;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Now;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.Settings;
 import io.kmirrord.statemachine.StateName;
@@ -188,7 +189,8 @@ final class PartitionActor {
                     partition,
                     gap.fromOffset(),
                     gap.toOffset());
-            metrics.gap(partition.id().mirror(), gap.toOffset() - gap.fromOffset());
+            OffsetGaps unused = OffsetGaps.of(state);
+            metrics.gap(partition.id().mirror(), unused.without(gap.toOffset()) - unused.without(gap.fromOffset()));
             return done();
         }
         return effects.run(partition, effect);
