@@ -163,7 +163,7 @@ final class OffsetGapIT {
     @Test
     @Order(1)
     void theEndOfADrillRemovesTheGapWithoutCountingIt() {
-        sites.run(ExitCode.OK, "--cluster east failover west --drill --offset-gap 1000000000 --yes");
+        sites.run(ExitCode.OK, "--cluster east failover west --topics g-events --drill --offset-gap 1000000000 --yes");
         assertThat(end("east", EVENTS)).isEqualTo(1_000_000_501);
         Records.write(east, EVENTS, 1, "drill");
 
