@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.operation;
 
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
@@ -8,24 +10,73 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Compares the requested offset gaps with those that the partitions have. Pure.
  *
  * @param requested by topic; only topics with a gap
+ * @param earlier selected topics that another command has opened without a gap, although this one would leave one
  */
-record OffsetGapReview(Map<String, Long> requested, List<PartitionEvidence> partitions) {
+record OffsetGapReview(Map<String, Long> requested, List<String> earlier, List<PartitionEvidence> partitions) {
     /** Key among the details. */
     private static final String KEY = "offset gap";
 
     private static final String REMEDY =
             "before you start applications that store offsets outside Kafka, lower those offsets to the lastMirrorOffset in `mirrorctl describe -o json`";
+
+    /**
+     * Selects what the command answers for. That includes the topics of a drill, because their applications move only now.
+     *
+     * @param own the topics that the command stops, or whose stop it repeats
+     */
+    static OffsetGapReview of(
+            OffsetGapPlan gap,
+            MirrorSnapshot before,
+            Predicate<String> selected,
+            Set<String> own,
+            List<PartitionEvidence> partitions) {
+        Map<String, Long> requested = new HashMap<>();
+        List<String> earlier = new ArrayList<>();
+        for (DesiredTopic topic : before.topics().values()) {
+            String name = topic.topic();
+            if (!selected.test(name)) {
+                continue;
+            }
+            boolean drilled = before.drilled().contains(name);
+            long size =
+                    drilled || own.contains(name) || !OffsetGapPlan.isOpen(before, topic) ? gap.of(before, topic) : 0;
+            if (size > 0) {
+                requested.put(name, size);
+            } else if (topic.desired().offsetGap() == 0 && gap.ofNewStop(before) > 0) {
+                if (drilled) {
+                    requested.put(name, gap.ofNewStop(before));
+                } else {
+                    earlier.add(name);
+                }
+            }
+        }
+        return new OffsetGapReview(requested, earlier, partitions);
+    }
+
+    private List<String> notes(String text, List<String> names) {
+        List<String> notes = new ArrayList<>();
+        if (!names.isEmpty()) {
+            notes.add(text + Texts.some(names));
+        }
+        if (!earlier.isEmpty()) {
+            notes.add("warning: stopped earlier without an offset gap: " + Texts.some(earlier));
+        }
+        return notes;
+    }
 
     private Map<String, String> details() {
         return requested.isEmpty() ? Map.of() : Map.of(KEY, Long.toString(Collections.max(requested.values())));
@@ -35,11 +86,7 @@ record OffsetGapReview(Map<String, Long> requested, List<PartitionEvidence> part
     ChangeReport before(ChangeReport report) {
         List<String> lagging = names(one ->
                 one.local().end() >= 0 && one.source().offset() - one.local().end() > size(one));
-        return report.with(
-                lagging.isEmpty()
-                        ? List.of()
-                        : List.of("warning: the offset gap is smaller than the lag of " + Texts.some(lagging)),
-                details());
+        return report.with(notes("warning: the offset gap is smaller than the lag of ", lagging), details());
     }
 
     /** Fails the open partitions that can reuse the source's offsets. A state log is only named, because it is meant to have no gap. */
@@ -57,12 +104,7 @@ record OffsetGapReview(Map<String, Long> requested, List<PartitionEvidence> part
         List<String> unmarked =
                 names(one -> one.recorded() != null && one.recorded().isUnmarked());
         return report.withPartitions(results)
-                .with(
-                        unmarked.isEmpty()
-                                ? List.of()
-                                : List.of("no offset gap in the state logs, which stop without the mark: "
-                                        + Texts.some(unmarked)),
-                        details());
+                .with(notes("no offset gap in the state logs, which stop without the mark: ", unmarked), details());
     }
 
     private Optional<String> problem(PartitionEvidence partition) {

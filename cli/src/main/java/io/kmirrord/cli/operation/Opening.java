@@ -68,14 +68,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
     }
 
     private OffsetGapReview gaps(Evidence evidence) {
-        Set<String> own = ownTopics();
-        Map<String, Long> requested = new TreeMap<>();
-        before.topics().values().stream()
-                .filter(topic -> own.contains(topic.topic()) || topic.desired().offsetGap() > 0)
-                .filter(topic -> check.selected().test(topic.topic()))
-                .forEach(topic -> requested.put(topic.topic(), gap.of(before, topic)));
-        requested.values().removeIf(size -> size <= 0);
-        return new OffsetGapReview(requested, evidence.partitions());
+        return OffsetGapReview.of(gap, before, check.selected(), ownTopics(), evidence.partitions());
     }
 
     /** Adds the findings to the report of a command that does not wait. */

@@ -34,13 +34,15 @@ public record OffsetGapPlan(Optional<Long> flag) {
         }
     }
 
-    /** Returns a topic's gap, 0 for none. A repeated command keeps that of the first. No other setting needs to be valid. */
+    /** Returns a topic's gap, 0 for none. A repeated command keeps that of the first. */
     public long of(MirrorSnapshot facts, DesiredTopic topic) {
-        if (flag.isPresent() || topic.state() == Desired.STOPPED) {
-            return flag.orElse(topic.desired().offsetGap());
-        }
+        return topic.state() == Desired.STOPPED ? flag.orElse(topic.desired().offsetGap()) : ofNewStop(facts);
+    }
+
+    /** Returns the flag, or else the setting. No other setting needs to be valid. */
+    public long ofNewStop(MirrorSnapshot facts) {
         String setting = facts.definition().config().getOrDefault(OffsetGaps.SETTING, "");
-        return setting.isBlank() ? 0 : size(OffsetGaps.SETTING, setting);
+        return flag.orElseGet(() -> setting.isBlank() ? 0 : size(OffsetGaps.SETTING, setting));
     }
 
     /** Returns the largest gap among the topics that are not open yet. */
@@ -52,7 +54,8 @@ public record OffsetGapPlan(Optional<Long> flag) {
                 .orElse(0);
     }
 
-    static boolean isOpen(MirrorSnapshot facts, DesiredTopic topic) {
+    /** Returns whether every known partition of a topic has finished its stop. */
+    public static boolean isOpen(MirrorSnapshot facts, DesiredTopic topic) {
         Collection<Recorded> states = facts.statesOf(topic.topicId()).values();
         return topic.state() == Desired.STOPPED
                 && !states.isEmpty()

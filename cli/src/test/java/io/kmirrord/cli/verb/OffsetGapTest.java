@@ -12,6 +12,7 @@ import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.Operator;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.OffsetGaps;
@@ -157,5 +158,46 @@ final class OffsetGapTest {
                             .exitCode())
                     .isEqualTo(ExitCode.USAGE);
         }
+    }
+
+    private FakeCluster.Run failOverWithOpenOrders(long earlierGap) {
+        cluster.state.seed(
+                new StateRecord(
+                        new RecordKey.MirrorTopic("west", "orders", Samples.GENERATION, 1, "earlier"),
+                        new RecordValue.MirrorTopic(
+                                Samples.id("orders"),
+                                Desired.STOPPED,
+                                false,
+                                false,
+                                Map.of(),
+                                Map.of(),
+                                1,
+                                null,
+                                earlierGap)),
+                Samples.state("west", "orders", 0, StateName.STOPPED, 10),
+                Samples.state("west", "orders", 1, StateName.STOPPED, 10));
+        stopsWith(LMO + 5_000, 5_000);
+        return cluster.run("failover", "west", "--yes", "--offset-gap", "5000");
+    }
+
+    @Test
+    void aDrillWithoutAGapThatBecomesTheFailoverIsNoSuccess() {
+        cluster.state.seed(new StateRecord(
+                new RecordKey.Drill("west", "orders"), new RecordValue.Drill(Samples.GENERATION, List.of(), 1)));
+        FakeCluster.Run run = failOverWithOpenOrders(0);
+        assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(run.out()).containsPattern("orders-1 .* 0 instead of 5000");
+    }
+
+    @Test
+    void aTopicThatMovedEarlierWithoutAGapIsNamed() {
+        FakeCluster.Run run = failOverWithOpenOrders(0);
+        assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(run.out()).contains("stopped earlier without an offset gap: orders");
+    }
+
+    @Test
+    void aTopicThatMovedEarlierKeepsItsSmallerGap() {
+        assertThat(failOverWithOpenOrders(1_000).exitCode()).isEqualTo(ExitCode.OK);
     }
 }

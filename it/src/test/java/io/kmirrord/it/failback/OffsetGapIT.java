@@ -90,7 +90,9 @@ final class OffsetGapIT {
                 .all()
                 .get();
         sites.run(
-                ExitCode.OK, "--cluster east create west --source west --topics g-.* --set failover.offset.gap=" + GAP);
+                ExitCode.OK,
+                "--cluster east create west --source west --topics g-.* --set groups.exclude=workers --set failover.offset.gap="
+                        + GAP);
         sites.run(ExitCode.OK, "--cluster east start west");
         awaitEqualEnds();
     }
@@ -218,8 +220,7 @@ final class OffsetGapIT {
                 .all()
                 .get();
 
-        assertThat(sites.run(ExitCode.OK, "--cluster east failback west --yes --confirm-loss 300"))
-                .contains("records cut: 300 (");
+        sites.run(ExitCode.OK, "--cluster east failback west --yes --confirm-loss 300");
 
         awaitEqualEnds();
         sites.run(ExitCode.OK, "--cluster west verify east");
@@ -228,6 +229,7 @@ final class OffsetGapIT {
         assertThat(readFrom("west", 800)).hasSize(400).startsWith("new-0");
         assertThat(sites.site("west").mirrors().states("east", EVENTS.topic()))
                 .extractingByKey(0)
+                .returns(300L, state -> state.memory().cuts().records())
                 .extracting(state -> state.memory().offsetGaps().source())
                 .isEqualTo(List.of(new OffsetGaps.Range(500, GAP + 500)));
     }
