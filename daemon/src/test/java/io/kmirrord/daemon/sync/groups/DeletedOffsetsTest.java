@@ -90,6 +90,15 @@ final class DeletedOffsetsTest {
     }
 
     @Test
+    void aGroupThatBothClustersLackIsNoLongerRequested() {
+        site.source.delete("g");
+        site.here.delete("g");
+        assertThat(round()).isEmpty();
+        site.source.deny("g");
+        assertThat(round()).isEmpty();
+    }
+
+    @Test
     void aClampedOffsetIsRemovedToo() {
         site.source.commit("g", A0, at(130, 3));
         round();
