@@ -40,7 +40,7 @@
     <kafka.version>4.4.0</kafka.version>
     <!-- One adapter of the storage bridge per broker line, compiled against the newest release of that line. -->
     <kafka.line41.version>4.1.2</kafka.line41.version>
-    <kafka.line42.version>4.2.1</kafka.line42.version>
+    <kafka.line42.version>4.2.2</kafka.line42.version>
     <kafka.line43.version>4.3.1</kafka.line43.version>
     <kafka.line44.version>4.4.0</kafka.line44.version>
 

@@ -62,7 +62,7 @@ final class MirrorctlTest {
     @Test
     void theVersionNamesTheDestinationsItCanMirrorInto() {
         assertThat(console.run("--version")).isEqualTo(ExitCode.OK);
-        assertThat(console.out()).startsWith("mirrorctl 0.").contains("Kafka 4.1.2, 4.2.1, 4.3.1, 4.4.0");
+        assertThat(console.out()).startsWith("mirrorctl 0.").contains("Kafka 4.1.2, 4.2.2, 4.3.1, 4.4.0");
     }
 
     @ParameterizedTest

@@ -39,7 +39,7 @@ final class OfflineCheckIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.1.2", "4.2.1", "4.3.1", "4.4.0"})
+    @ValueSource(strings = {"4.1.2", "4.2.2", "4.3.1", "4.4.0"})
     void supportedBrokersLink(String version) throws Exception {
         copyJars(version);
         ToolRun run = check("check", libs.toString());

@@ -50,7 +50,7 @@ final class EveryLineIT {
 
     /** Every build has ByteEqualityIT and ProducerResetIT on these lines, and all other tests of operations on the newest. */
     @ParameterizedTest
-    @ValueSource(strings = {"4.2.1", "4.3.1", "4.4.0"})
+    @ValueSource(strings = {"4.2.2", "4.3.1", "4.4.0"})
     void everyOperationWorksOnTheOtherLines(String version) throws Exception {
         live(version);
     }
