@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidPidMappingException;
 
 /** Holds a transactional id in memory, one of several that share it, and commits into groups. Thread-safe. */
 public final class FakeCommits implements GroupCommits {
@@ -21,6 +22,7 @@ public final class FakeCommits implements GroupCommits {
     private final AtomicReference<Object> holder;
     private final List<Map<String, Map<TopicPartition, OffsetAndMetadata>>> commits = new ArrayList<>();
     private boolean holds;
+    private boolean expired;
     private int begun;
     private boolean closed;
     private Runnable beforeCommit = () -> {};
@@ -35,6 +37,11 @@ public final class FakeCommits implements GroupCommits {
     /** Runs between the decision and the next commit. */
     public synchronized void beforeCommit(Runnable event) {
         beforeCommit = event;
+    }
+
+    /** Has the coordinator forget the id until it is taken again. */
+    public synchronized void expire() {
+        expired = true;
     }
 
     /** Refuses commits of groups from now on, as of ones that may not be written. */
@@ -57,6 +64,7 @@ public final class FakeCommits implements GroupCommits {
     @Override
     public synchronized CompletableFuture<Void> begin() {
         begun++;
+        expired = false;
         holder.set(this);
         holds = true;
         return CompletableFuture.completedFuture(null);
@@ -70,6 +78,10 @@ public final class FakeCommits implements GroupCommits {
     @Override
     public synchronized CompletableFuture<Map<String, CommitRefusal>> commit(
             Map<String, Map<TopicPartition, OffsetAndMetadata>> asked) {
+        if (expired) {
+            holds = false;
+            return CompletableFuture.failedFuture(new InvalidPidMappingException("expired"));
+        }
         beforeCommit.run();
         beforeCommit = () -> {};
         if (holder.get() != this) {

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.groups;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.Rounds;
@@ -26,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.errors.InvalidPidMappingException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -130,11 +132,23 @@ public final class GroupSync implements AutoCloseable {
         GroupRound seen = null;
         replaced = Set.of();
         try {
-            Ended done = attempt(true);
+            Ended done = attemptOrRenew();
             seen = done.round();
             return ended(done);
         } finally {
             refresh.run(seen);
+        }
+    }
+
+    /** Kafka forgets an idle transactional id. As after any takeover, everything is read again before the commit. */
+    private Ended attemptOrRenew() {
+        try {
+            return attempt(true);
+        } catch (NoAnswerException e) {
+            if (e.reason() instanceof InvalidPidMappingException) {
+                return begin();
+            }
+            throw e;
         }
     }
 

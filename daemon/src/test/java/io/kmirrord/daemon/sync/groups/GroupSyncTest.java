@@ -411,4 +411,16 @@ final class GroupSyncTest {
         sync.close();
         assertThat(commits.isClosed()).isTrue();
     }
+
+    @Test
+    void anExpiredTransactionalIdFailsNoRound() {
+        site.source.commit("g", A0, at(50, 3));
+        round();
+        site.source.commit("g", A0, at(60, 3));
+        commits.expire();
+
+        assertThat(round()).isEmpty();
+        assertThat(site.here.committed("g", A0)).isEqualTo(at(60, 3));
+        assertThat(commits.begun()).isEqualTo(2);
+    }
 }
