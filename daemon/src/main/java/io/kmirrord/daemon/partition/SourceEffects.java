@@ -31,9 +31,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Effects that ask the source, some of them about the local log too. Thread-safe. */
 final class SourceEffects {
+    private static final Logger LOG = LoggerFactory.getLogger(SourceEffects.class);
+
     /** Kafka's default of {@code delete.retention.ms}. */
     private static final long DEFAULT_TOMBSTONES_MS = 86_400_000;
 
@@ -177,7 +181,20 @@ final class SourceEffects {
                     .mapToLong(Response.EpochEntry::startOffset)
                     .findFirst()
                     .orElse(endOffset);
-            return comparison(partition).thenCompose(logs -> logs.isCompacted(log.logStartOffset(), from, endOffset));
+            return comparison(partition)
+                    .thenCompose(logs -> logs.isCompacted(log.logStartOffset(), from, endOffset))
+                    .thenApply(compacted -> {
+                        if (compacted) {
+                            LOG.warn(
+                                    "{}: the source has compacted away offsets {} to {} and their leader epochs, so they cannot be"
+                                            + " compared. If it also had an unclean leader election or a restore, the destination"
+                                            + " may keep keys that the source lost; see docs/diverged-source.md",
+                                    partition,
+                                    from,
+                                    endOffset - 1);
+                        }
+                        return compacted;
+                    });
         });
     }
 
