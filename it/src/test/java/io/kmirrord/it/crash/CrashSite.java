@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.compare.Offsets;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
@@ -57,11 +58,15 @@ final class CrashSite implements AutoCloseable {
 
     /** A source of two brokers, a destination of three. */
     static CrashSite start(Clusters clusters) {
+        return start(clusters, Sites.source(clusters), Sites.destination());
+    }
+
+    static CrashSite start(Clusters clusters, KafkaCluster source, KafkaClusterBuilder destination) {
         MirrorFixture fixture = MirrorFixture.start(
                 clusters,
                 "destination",
-                Sites.source(clusters),
-                Sites.destination(),
+                source,
+                destination,
                 CrashingDaemon.class.getName(),
                 List.of(),
                 Map.of("mirror.support.unclean.leader.election", "true", "retry.max.attempts", "1000"));
