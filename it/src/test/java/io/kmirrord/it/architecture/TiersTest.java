@@ -18,7 +18,7 @@ final class TiersTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final String FIRST_TIER = "invariant";
     private static final String SUITE = "SharedFixturesIT";
-    private static final int INVARIANTS = 18;
+    private static final int INVARIANTS = 20;
 
     private static final List<Source> SOURCES = new ArrayList<>();
     private static final List<String> SHARDS = new ArrayList<>();
@@ -37,10 +37,10 @@ final class TiersTest {
                     .isEmpty();
         }
 
-        boolean runsInFirstTier(String method) {
+        boolean runsIn(String tier, String method) {
             List<String> annotations = found("(?s)\n\n((?:(?!\n\n).)*)void " + method + "\\(", text);
             return !annotations.isEmpty()
-                    && (classTags().contains(FIRST_TIER) || annotations.get(0).contains('"' + FIRST_TIER + '"'));
+                    && (classTags().contains(tier) || annotations.get(0).contains('"' + tier + '"'));
         }
 
         @Override
@@ -104,12 +104,14 @@ final class TiersTest {
     }
 
     @Test
-    void everyInvariantOfTheGuideHasATestInTheFirstTier() throws IOException {
+    void everyInvariantOfTheGuideHasATestInItsTier() throws IOException {
         String guide = Files.readString(ROOT.resolve("docs/development/testing.md"));
         assertThat(found("(?m)^\\| I\\d+ \\|.*\\| `(\\w+\\.\\w+)` \\|$", guide))
                 .hasSize(INVARIANTS)
                 .allMatch(test -> source(test.substring(0, test.indexOf('.')))
-                        .runsInFirstTier(test.substring(test.indexOf('.') + 1)));
+                        .runsIn(
+                                guide.contains("(in `push`). | `" + test) ? "push" : FIRST_TIER,
+                                test.substring(test.indexOf('.') + 1)));
     }
 
     private static Source source(String name) {

@@ -9,15 +9,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.it.fixture.AdminAnswers;
+import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
+import io.kmirrord.testkit.mirror.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +38,7 @@ import org.slf4j.LoggerFactory;
 final class DisasterRound implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DisasterRound.class);
     private static final int PARTITIONS = 2;
+    private static final int PER_SECOND = 2;
 
     private enum Fault {
         SOURCE_LEADER,
@@ -78,21 +78,24 @@ final class DisasterRound implements AutoCloseable {
         random = new SplittableRandom(seed);
         ending = Ending.values()[Math.floorMod(seed, Ending.values().length)];
         limitSeconds =
-                ending == Ending.RESTART_THEN_FAILOVER ? 120 : List.of(5, 20).get(random.nextInt(2));
+                ending == Ending.RESTART_THEN_FAILOVER ? 90 : List.of(5, 20).get(random.nextInt(2));
         releaseSeconds = List.of(0, 0, 10, 60).get(random.nextInt(4));
         topics = List.of(mirror + "-zero", mirror + "-timed", mirror + "-unlimited");
         topics.forEach(topic -> Records.create(
-                pair.west(), new NewTopic(topic, PARTITIONS, (short) 3).configs(Map.of("min.insync.replicas", "2"))));
-        zero = new WriteLedger(pair.west(), topics.get(0), PARTITIONS, random.nextInt(3) == 0 ? "1" : "all");
-        timed = new WriteLedger(pair.west(), topics.get(1), PARTITIONS);
-        unlimited = new WriteLedger(pair.west(), topics.get(2), 1);
+                pair.west(),
+                new NewTopic(topic, topic.endsWith("unlimited") ? 1 : PARTITIONS, (short) 2)
+                        .configs(Map.of("min.insync.replicas", "2"))));
+        zero = new WriteLedger(
+                pair.west(), topics.get(0), PARTITIONS, random.nextInt(3) == 0 ? "1" : "all", PER_SECOND);
+        timed = new WriteLedger(pair.west(), topics.get(1), PARTITIONS, "all", PER_SECOND);
+        unlimited = new WriteLedger(pair.west(), topics.get(2), 1, "all", PER_SECOND);
     }
 
     void setLimits() {
         pair.on(
                 "east",
-                "create " + mirror + " --source " + mirror + " --set replication.factor=3 --topics "
-                        + String.join(",", topics));
+                "create " + mirror + " --source " + mirror + " --set replication.factor="
+                        + pair.sites().cluster("east").brokers().size() + " --topics " + String.join(",", topics));
         pair.on("east", "start " + mirror + " --timeout 3m");
         String set = "rpo set " + mirror + " --peer west --yes --timeout 3m"
                 + (releaseSeconds > 0 ? " --release-after " + releaseSeconds + "s" : "");
@@ -148,11 +151,7 @@ final class DisasterRound implements AutoCloseable {
             topics.subList(0, 2).forEach(topic -> pair.awaitWrite("west", topic, CLOSED));
         }
         if (ending == Ending.RESTART_THEN_FAILOVER) {
-            // A source that responds without a daemon gets no bound.
-            await(
-                    "a daemon of the source",
-                    () -> pair.sites().site("west").daemons().byNode().values().stream()
-                            .anyMatch(DisasterRound::isReady));
+
             failOver();
         }
         KafkaCluster east = pair.sites().cluster("east");
@@ -198,16 +197,6 @@ final class DisasterRound implements AutoCloseable {
         return releaseSeconds > 0 && isStated(1, limitSeconds);
     }
 
-    private static boolean isReady(DaemonProcess daemon) {
-        try (InputStream page = URI.create("http://" + daemon.httpAddress().orElseThrow() + "/readyz")
-                .toURL()
-                .openStream()) {
-            return page.read() >= 0;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     void remove() {
         close();
         pair.on("east", "delete " + mirror + " --yes");
@@ -233,7 +222,12 @@ final class DisasterRound implements AutoCloseable {
 
     private void failOver() {
         failoverNs = System.nanoTime();
-        details = pair.on("east", "failover " + mirror + " --yes --timeout 3m").path("details");
+        // A restarted source responds before its daemons do, and the command then asks to be repeated.
+        await("a failover that can judge the bound", () -> {
+            Console run = pair.sites().run("--cluster east failover " + mirror + " --yes --timeout 3m -o json");
+            details = LinkedSites.json(run, mirror).path("details");
+            return !run.err().contains("repeat the command for the bound");
+        });
     }
 
     private void outlastTheLimit() {
@@ -247,10 +241,11 @@ final class DisasterRound implements AutoCloseable {
             case SOURCE_LEADER -> moveLeaders("west", List.of(random.nextInt(PARTITIONS)));
             case DESTINATION_LEADER -> moveLeaders("east", List.of(random.nextInt(PARTITIONS)));
             case DAEMON -> {
-                DaemonProcess daemon = pair.sites()
+                Daemons daemons = pair.sites()
                         .site(random.nextInt(4) == 0 ? "west" : "east")
-                        .daemons()
-                        .beside(1 + random.nextInt(3));
+                        .daemons();
+                DaemonProcess daemon =
+                        daemons.beside(1 + random.nextInt(daemons.byNode().size()));
                 // It strikes the other seeds too, so not every seed needs one.
                 if (random.nextInt(3) == 0) {
                     synchronized (daemon) {
@@ -269,6 +264,9 @@ final class DisasterRound implements AutoCloseable {
     }
 
     private void moveLeaders(String cluster, List<Integer> partitions) {
+        if (pair.sites().cluster(cluster).brokers().size() == 1) {
+            return;
+        }
         new Leaders(admin(cluster))
                 .moveOn(topics.stream()
                         .limit(2)

@@ -80,7 +80,10 @@ record LinkedSites(TwoSites sites, List<FaultLink> links) {
 
     /** Runs a command that must succeed, and returns its JSON. */
     JsonNode on(String cluster, String line) {
-        Console run = sites.run("--cluster " + cluster + " " + line + " -o json");
+        return json(sites.run("--cluster " + cluster + " " + line + " -o json"), line);
+    }
+
+    static JsonNode json(Console run, String line) {
         assertThat(run.exitCode()).as(line + "\n" + run.out() + run.err()).isZero();
         try {
             return run.json();

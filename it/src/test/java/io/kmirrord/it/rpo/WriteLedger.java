@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public final class WriteLedger implements AutoCloseable {
     record Write(int partition, long offset, String value, long sentNs, long acknowledgedNs) {}
 
-    private static final int TICKS_PER_SECOND = 5;
+    private final int perSecond;
 
     private final String topic;
     private final Producer<String, String> producer;
@@ -34,16 +34,17 @@ public final class WriteLedger implements AutoCloseable {
     private volatile int partitions;
 
     public WriteLedger(KafkaCluster cluster, String topic, int partitions) {
-        this(cluster, topic, partitions, "all");
+        this(cluster, topic, partitions, "all", 10);
     }
 
-    WriteLedger(KafkaCluster cluster, String topic, int partitions, String acks) {
+    WriteLedger(KafkaCluster cluster, String topic, int partitions, String acks, int perSecond) {
+        this.perSecond = perSecond;
         Map<String, Object> settings = new HashMap<>(cluster.client());
         settings.put("acks", acks);
         this.topic = topic;
         this.partitions = partitions;
         this.producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-        var unused = timer.scheduleWithFixedDelay(this::tick, 0, 1_000 / TICKS_PER_SECOND, TimeUnit.MILLISECONDS);
+        var unused = timer.scheduleWithFixedDelay(this::tick, 0, 1_000 / perSecond, TimeUnit.MILLISECONDS);
     }
 
     private void tick() {
@@ -66,7 +67,7 @@ public final class WriteLedger implements AutoCloseable {
 
     /** Returns when the records of that many seconds have been sent, whether or not they are accepted. */
     void offer(int seconds) {
-        int target = ticks.get() + TICKS_PER_SECOND * seconds;
+        int target = ticks.get() + perSecond * seconds;
         LinkedSites.await("the producer sends", () -> ticks.get() >= target);
     }
 
