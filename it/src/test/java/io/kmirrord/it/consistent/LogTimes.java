@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * When the source wrote the destination's batches, read from the segment files before a failover. It measures the loss without the
+ * The times at which the source wrote the batches, read from the segment files before a failover. It measures the loss without the
  * journal. Transactional records are left out, because Kafka Streams gives them the timestamps of their input.
  *
  * @param timestamps by partition and offset

@@ -61,7 +61,7 @@ public record Ordering(List<Map<Integer, Integer>> orders, Map<Integer, Later> l
                 .toList();
     }
 
-    /** What one order permits, given what its partitions keep. Immutable. */
+    /** The limits of one order, given what its partitions keep. Immutable. */
     static final class Limits {
         private final History history;
         private final Map<Integer, Integer> stages;
