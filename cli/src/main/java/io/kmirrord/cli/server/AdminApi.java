@@ -167,7 +167,7 @@ public final class AdminApi implements AutoCloseable {
             }
             String id = Operations.id(principal, mirror, request.header("idempotency-key"));
             Receipt receipt =
-                    operations.submit(invocation(Optional.empty()), state, input, id, () -> admit(state, input));
+                    operations.submit(invocation(server.cluster()), state, input, id, () -> admit(state, input));
             return new ApiResponse(
                     202,
                     shown(state, receipt),
@@ -190,17 +190,18 @@ public final class AdminApi implements AutoCloseable {
 
         /** Completes the authorization with what the state topic says about the mirror. */
         private Actions.Action admit(LazyState state, Input input) {
-            Optional<Endpoint> peer = Optional.empty();
+            // A failover reads its source among the named clusters, to find out whether an RPO limit was released.
+            Endpoint cluster = server.cluster();
             if (!EnumSet.of(Route.LIST, Route.CREATE, Route.HISTORY).contains(target.route())) {
                 MirrorSnapshot facts = state.get()
                         .readToEnd(view -> view.mirror(mirror).map(found -> MirrorSnapshot.of(view, mirror)))
                         .orElseThrow(() -> AccessRules.unknown(mirror));
                 new AccessRules(caller, mirror).requireScope(input, facts);
                 if (target.route().role == Route.Role.ADMINISTRATOR_OF_BOTH) {
-                    peer = Optional.of(authorizedPeer(input, facts));
+                    cluster = new CallerEndpoint(cluster, authorizedPeer(input, facts));
                 }
             }
-            return new Actions(invocation(peer), input).action();
+            return new Actions(invocation(cluster), input).action();
         }
 
         private Endpoint authorizedPeer(Input input, MirrorSnapshot facts) {
@@ -224,13 +225,13 @@ public final class AdminApi implements AutoCloseable {
         }
 
         private Destination open() {
-            Invocation call = invocation(Optional.empty());
+            Invocation call = invocation(server.cluster());
             return target.route().worksInOutage()
                     ? call.openReadable(Optional.of(mirror).filter(name -> !name.isEmpty()))
                     : call.open(target.route() == Route.CREATE);
         }
 
-        private Invocation invocation(Optional<Endpoint> peer) {
+        private Invocation invocation(Endpoint cluster) {
             Supplier<Stamp> stamps = () -> {
                 Stamp own = server.stamp();
                 return new Stamp(
@@ -241,7 +242,7 @@ public final class AdminApi implements AutoCloseable {
             };
             return new Invocation(
                     mirror,
-                    new CallerEndpoint(server.cluster(), peer),
+                    cluster,
                     server.destinations(),
                     server.clock(),
                     stamps,

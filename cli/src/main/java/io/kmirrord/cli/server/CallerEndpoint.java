@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -9,11 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The served cluster, from which an operation can reach only the peer on which its caller was authorized. Immutable.
- *
- * @param authorized empty unless the route needs both clusters
+ * The served cluster, from which a reversal can reach only the peer on which its caller was authorized. Immutable.
  */
-record CallerEndpoint(Endpoint served, Optional<Endpoint> authorized) implements Endpoint {
+record CallerEndpoint(Endpoint served, Endpoint authorized) implements Endpoint {
     @Override
     public Optional<String> name() {
         return served.name();
@@ -31,13 +28,12 @@ record CallerEndpoint(Endpoint served, Optional<Endpoint> authorized) implements
 
     @Override
     public Endpoint peer(String name) {
-        return authorized
-                .filter(peer -> peer.name().equals(Optional.of(name)))
-                .orElseThrow(() -> CliError.API_FORBIDDEN.with(Route.Role.ADMINISTRATOR_OF_BOTH.needs));
+        AccessRules.require(peers().contains(name), Route.Role.ADMINISTRATOR_OF_BOTH.needs);
+        return authorized;
     }
 
     @Override
     public List<String> peers() {
-        return authorized.flatMap(Endpoint::name).stream().toList();
+        return authorized.name().stream().toList();
     }
 }

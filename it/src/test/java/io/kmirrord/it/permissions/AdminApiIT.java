@@ -247,13 +247,13 @@ final class AdminApiIT {
 
         JsonNode result = api.succeed(RED, failover.formatted("red"));
 
-        assertThat(result.at("/loss/certainty").asText()).as("%s", result).isNotEmpty();
         Records.write(east.cluster(), "orders-red", 1, 1);
         assertThat(Committed.read(east.cluster(), "orders-red")).hasSize(11);
         assertThat(desired("team-blue")).isEqualTo("MIRRORING");
         assertThat(east.as(SecuredDestination.VIEWER, "history", "team-red").out())
                 .contains("failover team-red by User:red@127.0.0.1");
         api.succeed(ADMIN, "POST mirrors/team-red/failback {'yes':true,'active':'east','timeout':'3m'}");
+        assertThat(result.at("/loss/certainty").asText()).as("%s", result).isNotEmpty();
     }
 
     @Test
