@@ -16,6 +16,7 @@ import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.MoveFinding;
+import io.kmirrord.cli.rpo.RpoBound;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
@@ -182,6 +183,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         Map<String, String> recorded = new TreeMap<>(stopped.details());
         recorded.putAll(missing);
         Map<String, String> bounds = Map.of();
+        ChangeReport typed = report;
         // The other moves compare with the source, and report their own result.
         if (check.move() == Move.FAILOVER) {
             Set<String> incomplete = report.partitions().stream()
@@ -190,7 +192,10 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                     .collect(Collectors.toCollection(HashSet::new));
             report.findings().forEach(one -> incomplete.addAll(one.topicsLackingRecords()));
             incomplete.addAll(new RpoReleases(check.call(), check.destination(), before).doubted(report.partitions()));
-            bounds = check.destination().read(view -> RpoEffects.bounds(view, check.mirror(), topics, incomplete));
+            List<RpoBound> limited =
+                    check.destination().read(view -> RpoEffects.bounds(view, check.mirror(), topics, incomplete));
+            typed = report.withLoss(Figure.of(stopped.loss()), limited);
+            bounds = RpoEffects.details(limited);
             shown.putAll(bounds);
             shown.put(StopDetails.LOSS, Figure.of(stopped.loss()).text());
             recorded.putAll(shown);
@@ -207,7 +212,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                     FINDINGS,
                     report.findings().stream().map(MoveFinding::clause).collect(Collectors.joining("; ")));
         }
-        return new Result(report.with(RpoEffects.conditions(bounds), shown), recorded);
+        return new Result(typed.with(RpoEffects.conditions(bounds), shown), recorded);
     }
 
     /** Adds a failed entry for each selected topic that stays fenced, because the state topic has lost it. */

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.rpo.RpoBound;
 import io.kmirrord.statemachine.assessment.MoveEffect;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import java.util.ArrayList;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param details what a daemon answered besides
  * @param recoveryPoint null unless a consistent failover reports it
  * @param findings of a stop, failover, promotion, switchover or failback; empty for other commands
+ * @param loss of a stop or failover, or of a switchover that has proven it; otherwise null
+ * @param rpoBounds of the topics that a stop or failover opened and that have a limit; null where {@code loss} is
  */
 public record ChangeReport(
         String verb,
@@ -34,7 +38,9 @@ public record ChangeReport(
         List<String> notes,
         Map<String, String> details,
         @Nullable RecoveryPoint recoveryPoint,
-        List<MoveFinding> findings)
+        List<MoveFinding> findings,
+        @Nullable Figure loss,
+        @Nullable List<RpoBound> rpoBounds)
         implements Report {
     /** Key among the details: the summary of {@link #recoveryPoint}. */
     public static final String RECOVERY_POINT = "recovery point";
@@ -66,12 +72,13 @@ public record ChangeReport(
             List<PartitionResult> partitions,
             List<String> notes,
             Map<String, String> details) {
-        this(verb, mirror, phase, steps, partitions, notes, details, null, List.of());
+        this(verb, mirror, phase, steps, partitions, notes, details, null, List.of(), null, null);
     }
 
     /** Returns the same with the recovery point of a consistent failover. */
     public ChangeReport with(RecoveryPoint point) {
-        return new ChangeReport(verb, mirror, phase, steps, partitions, notes, details, point, findings)
+        return new ChangeReport(
+                        verb, mirror, phase, steps, partitions, notes, details, point, findings, loss, rpoBounds)
                 .with(
                         RecoveryPointReport.notes(mirror, point),
                         Map.of(RECOVERY_POINT, RecoveryPointReport.summary(point)));
@@ -90,12 +97,15 @@ public record ChangeReport(
                 Stream.concat(notes.stream(), moreNotes.stream()).toList(),
                 all,
                 recoveryPoint,
-                findings);
+                findings,
+                loss,
+                rpoBounds);
     }
 
     /** Returns the same with other results. */
     public ChangeReport withPartitions(List<PartitionResult> results) {
-        return new ChangeReport(verb, mirror, phase, steps, results, notes, details, recoveryPoint, findings);
+        return new ChangeReport(
+                verb, mirror, phase, steps, results, notes, details, recoveryPoint, findings, loss, rpoBounds);
     }
 
     /** Returns the same with further findings. */
@@ -109,7 +119,15 @@ public record ChangeReport(
                 notes,
                 details,
                 recoveryPoint,
-                Stream.concat(findings.stream(), more.stream()).distinct().toList());
+                Stream.concat(findings.stream(), more.stream()).distinct().toList(),
+                loss,
+                rpoBounds);
+    }
+
+    /** Returns the same with the typed form of the loss that its details state. */
+    public ChangeReport withLoss(Figure figure, List<RpoBound> bounds) {
+        return new ChangeReport(
+                verb, mirror, phase, steps, partitions, notes, details, recoveryPoint, findings, figure, bounds);
     }
 
     /** Returns whether every partition has reached its goal. */

@@ -102,25 +102,34 @@ public final class RpoEffects {
     }
 
     /**
-     * Returns the details that state the bounds of a stop.
+     * Returns the bounds of a stop.
      *
      * @param incomplete the topics with a partition that is not known to have stopped, or whose limit may have been released
      */
-    public static Map<String, String> bounds(
-            StateView view, String mirror, Set<String> topics, Set<String> incomplete) {
+    public static List<RpoBound> bounds(StateView view, String mirror, Set<String> topics, Set<String> incomplete) {
         Map<String, String> lapsed = RpoEvidence.lapsed(view, mirror);
-        Map<String, String> details = new TreeMap<>();
-        view.rpoLimits(mirror).forEach((topic, limit) -> {
-            if (topics.contains(topic)) {
-                String key = lapsed.containsKey(topic) || incomplete.contains(topic)
-                        ? UNPROVEN
-                        : key(limit.maxMs())
-                                + (limit.releaseAfterMs() > 0 ? UNTIL_STOP : "")
-                                + (isRewound(view, mirror, limit.topicId()) ? ", plus the truncation" : "");
-                details.merge(key, topic, (some, more) -> some + "," + more);
-            }
-        });
-        return details;
+        return view.rpoLimits(mirror).entrySet().stream()
+                .filter(one -> topics.contains(one.getKey()))
+                .map(one -> new RpoBound(
+                        one.getKey(),
+                        one.getValue().maxMs(),
+                        !lapsed.containsKey(one.getKey()) && !incomplete.contains(one.getKey()),
+                        one.getValue().releaseAfterMs() > 0,
+                        isRewound(view, mirror, one.getValue().topicId())))
+                .toList();
+    }
+
+    /** Returns the details of a report that state bounds. */
+    public static Map<String, String> details(List<RpoBound> bounds) {
+        return bounds.stream()
+                .collect(Collectors.groupingBy(
+                        one -> one.proven()
+                                ? key(one.maxMs())
+                                        + (one.untilFailover() ? UNTIL_STOP : "")
+                                        + (one.plusTruncation() ? ", plus the truncation" : "")
+                                : UNPROVEN,
+                        TreeMap::new,
+                        Collectors.mapping(RpoBound::topic, Collectors.joining(","))));
     }
 
     private static boolean isRewound(StateView view, String mirror, UUID topicId) {
@@ -130,7 +139,7 @@ public final class RpoEffects {
                 .anyMatch(state -> state.orElseThrow().memory().cuts().rewind() != null);
     }
 
-    /** Returns the meaning of {@link #bounds}, with the conditions that the destination cannot check. */
+    /** Returns the meaning of {@link #details}, with the conditions that the destination cannot check. */
     public static List<String> conditions(Map<String, String> bounds) {
         Stream<String> meanings = bounds.keySet().stream()
                 .filter(key -> !key.equals(UNPROVEN))

@@ -4,12 +4,10 @@ package io.kmirrord.cli.server;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.server.access.Permissions;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.settings.OrderSetting;
-import io.kmirrord.statetopic.TopicPatterns;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,18 +15,14 @@ import java.util.stream.Stream;
 
 /** Decides whether a caller may make a request. No rejection depends on whether a name that the caller may not see exists. For one thread; blocks. */
 record AccessRules(Permissions caller, String mirror) {
-    /** The settings that affect only a mirror's own topics. A new setting needs an administrator until it is listed here. */
+    /** The settings that affect only a mirror's own topics, and contain no names. A new setting needs an administrator until it is listed here. */
     static final List<String> OWNER_SETTINGS = List.of(
-            OrderSetting.KEY,
             OffsetGaps.SETTING,
-            "max.cut.bytes",
-            "max.cut.records",
             "on.gap",
             "on.long.pause",
             "on.source.delete",
             "retry.max.attempts",
-            "unmarked.state.logs",
-            "unmarked.topics");
+            "unmarked.state.logs");
 
     /** Returns the error for a mirror that is missing or hidden, which must look the same. */
     static CliException unknown(String mirror) {
@@ -83,15 +77,22 @@ record AccessRules(Permissions caller, String mirror) {
     private static Set<String> started(Input input, MirrorSnapshot facts) {
         List<String> includes = facts.definition().includes();
         List<String> names = input.has(Field.TOPICS) ? input.list(Field.TOPICS) : includes;
-        TopicPatterns included = Patterns.parse(includes);
-        TopicPatterns excluded = Patterns.parse(facts.definition().excludes());
+        boolean stopped = facts.topics().values().stream().allMatch(topic -> topic.state() == Desired.STOPPED);
+        // Only an administrator can read what these confirm.
+        Stream.of(
+                        Field.OVERWRITE_LOCAL,
+                        Field.REPLACE_EMPTY,
+                        Field.CONFIRM_CUT,
+                        Field.CONFIRM_LOSS,
+                        Field.CONFIRM_CONSUMERS)
+                .forEach(field -> requireWithinMirror(!input.has(field), "start with " + field.key));
         requireWithinMirror(!input.has(Field.EXCLUDE), "change patterns");
         requireWithinMirror(names.stream().allMatch(Names::isTopic), "start patterns instead of named topics");
+        requireWithinMirror(includes.containsAll(names), "add a topic name to the mirror");
+        // The start of a stopped mirror replaces the patterns that it follows.
         requireWithinMirror(
-                names.stream()
-                        .allMatch(name -> includes.contains(name)
-                                || (included.matches(name) && !excluded.matches(name) && !Names.isTooling(name))),
-                "add a topic to the mirror");
+                !stopped || facts.definition().started().stream().allMatch(Names::isTopic),
+                "restart a mirror with patterns");
         return new HashSet<>(names);
     }
 

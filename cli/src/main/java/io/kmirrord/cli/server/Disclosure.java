@@ -11,6 +11,7 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -37,9 +38,8 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     /** Objects, topic or partition names, and arrays of them. */
     private static final Set<String> NESTED = words(
-            "daemons enforced excludes failure finding findings gaps left limits loss mirrors missingTopics offsetGaps onSource"
-                    + " operations partitions problems recoveryPoint recoverySets rpo rpoBounds scope sets topics total"
-                    + " unfinishedSwitchovers");
+            "daemons enforced excludes failure finding findings gaps left limits loss mirrors missingTopics offsetGaps"
+                    + " operations partitions problems recoveryPoint recoverySets rpo rpoBounds scope sets topics total");
 
     private static final Set<String> SENTENCES =
             words("detail includes message note notes problem remedy steps text uncounted whatToDo");
@@ -96,13 +96,17 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
             case "warnings" ->
                 parent.has("mirror") ? sentences(value) : quoting().sentences(value);
             case "notSynced" -> quoting().nested(value);
+            // These are about another cluster's mirror, whose topics are not known here.
+            case "onSource", "unfinishedSwitchovers" -> quoting().nested(value);
             case "error" -> error(value);
-            case "config" -> entries(value, key -> key, this::setting);
+            case "config" -> entries(value, key -> key, Disclosure::setting);
             case "details" ->
                 entries(
                         value,
                         key -> isLabel(key) ? key : sentence(key),
-                        (key, text) -> isScalar(text) ? text : sentences(text));
+                        (key, text) -> isScalar(text) || key.equals(DaemonRequest.StartPreview.REJECTED)
+                                ? text
+                                : sentences(text));
             case "blocked" ->
                 value.isObject() ? entries(value, this::sentence, (key, names) -> nested(names)) : nested(value);
             case "openTransactions" ->
@@ -161,11 +165,10 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
         return text.isEmpty() || (!quotes && visible.showsText(mirror, text)) ? text : WITHHELD;
     }
 
-    private JsonNode setting(String key, JsonNode value) {
-        if (isScalar(value) || SHOWN_SETTINGS.contains(key)) {
-            return value;
-        }
-        return AccessRules.OWNER_SETTINGS.contains(key) ? sentences(value) : TextNode.valueOf(WITHHELD);
+    private static JsonNode setting(String key, JsonNode value) {
+        return isScalar(value) || SHOWN_SETTINGS.contains(key) || AccessRules.OWNER_SETTINGS.contains(key)
+                ? value
+                : TextNode.valueOf(WITHHELD);
     }
 
     private static boolean isScalar(JsonNode value) {
@@ -175,6 +178,7 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
     /** Other keys of details can contain a name. */
     private static boolean isLabel(String key) {
         return Set.of(
+                        DaemonRequest.StartPreview.REJECTED,
                         StopDetails.ABORTED,
                         StopDetails.MISSING,
                         StopDetails.LOSS,

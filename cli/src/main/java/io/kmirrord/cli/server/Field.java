@@ -11,7 +11,9 @@ enum Field {
             Kind.LIST,
             "Topic names on this cluster; default all topics of the mirror. Administrators can also use RE2 patterns"),
     EXCLUDE(Kind.LIST, "Topics to leave out, in the format of topics"),
-    TIMEOUT(Kind.TEXT, "How long each step waits, such as 30s; default 60s, at most 1h"),
+    TIMEOUT(
+            Kind.TEXT,
+            "How long each step waits, such as 30s; default 60s, at most 1h. A dry run waits no longer than the default"),
     DRY_RUN(Kind.FLAG, "Respond with the planned changes, and apply none"),
     YES(Kind.FLAG, "Confirms the operation; required unless dryRun is set"),
     LAST(Kind.NUMBER, "Number of operations; default 20"),

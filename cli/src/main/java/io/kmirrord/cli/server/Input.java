@@ -131,6 +131,10 @@ record Input(Route route, Map<Field, JsonNode> values) {
         if (value.compareTo(MAX_WAIT) > 0) {
             throw CliError.API_BAD_REQUEST.with(field.key + " must be at most 1h");
         }
+        // It would keep its request's slot after the client has gone.
+        if (field == Field.TIMEOUT && isQuery() && value.compareTo(absent) > 0) {
+            return absent;
+        }
         return value;
     }
 

@@ -37,8 +37,11 @@ final class Operations implements AutoCloseable {
     private static final int MAX_RUNNING = 16;
     private static final int MAX_ENDED = 8;
 
-    private final Slots slots = new Slots(MAX_RUNNING, 4);
-    private final ExecutorService threads = Threads.pool("mirrorctl-operation", MAX_RUNNING);
+    /** Apart from the others, which wait for their timeouts once the source is lost. */
+    private final Slots failovers = new Slots(MAX_RUNNING, 4);
+
+    private final Slots others = new Slots(MAX_RUNNING, 4);
+    private final ExecutorService threads = Threads.pool("mirrorctl-operation", 2 * MAX_RUNNING);
 
     /** The ids whose receipts are being written. */
     private final Set<String> accepting = ConcurrentHashMap.newKeySet();
@@ -112,6 +115,7 @@ final class Operations implements AutoCloseable {
                 null,
                 false);
         Receipt receipt = new Receipt(digest(input.canonical()), input.quotesCoordinator(), running);
+        Slots slots = input.route() == Route.FAILOVER || input.route() == Route.STOP ? failovers : others;
         if (!slots.take(principal)) {
             throw slots.exhausted("operations", "principal");
         }
@@ -126,11 +130,12 @@ final class Operations implements AutoCloseable {
         }
         recent.put(id, receipt);
         LazyState own = state.handOver();
-        threads.execute(() -> run(call, own, receipt, stamp, action));
+        threads.execute(() -> run(call, own, receipt, stamp, action, slots));
         return receipt;
     }
 
-    private void run(Invocation call, LazyState state, Receipt receipt, Stamp stamp, Actions.Action action) {
+    private void run(
+            Invocation call, LazyState state, Receipt receipt, Stamp stamp, Actions.Action action, Slots slots) {
         OperationReport result = receipt.operation().unknown();
         try (state) {
             result = result(receipt.operation(), state, action);

@@ -2,6 +2,7 @@
 package io.kmirrord.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -27,6 +28,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -45,8 +47,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,18 +106,21 @@ final class AdminApiTest {
         }
     }
 
-    private AdminApi server() {
+    private Invocation invocation(String mirror) {
         InstantSource time = () -> Instant.ofEpochMilli(nowMs);
-        Invocation own = new Invocation(
-                "",
+        return new Invocation(
+                mirror,
                 new Unnamed(Optional.empty(), StateTopicConfig.of("broker:9092"), List.of()),
                 cluster.destinations(),
                 time.withZone(ZoneOffset.UTC),
                 () -> new Stamp(UUID.randomUUID().toString(), nowMs, new Operator("server", "host", "0.1.0")),
                 line -> {},
                 false);
+    }
+
+    private AdminApi server() {
         return new AdminApi(
-                own,
+                invocation(""),
                 (config, caller) -> {
                     String user = caller.orElseThrow().user();
                     return new Granted(
@@ -229,6 +237,9 @@ final class AdminApiTest {
         403 | owner | PATCH mirrors/west {'removeExclude':['bids']}
         403 | owner | POST mirrors/west/start
         403 | owner | POST mirrors/west/start {'topics':['other']}
+        403 | owner | POST mirrors/west/start {'topics':['salaries']}
+        403 | owner | POST mirrors/west/start {'topics':['orders'],'confirmLoss':9}
+        403 | owner | PATCH mirrors/west {'set':{'unmarked.topics':'bids'},'dryRun':true}
         403 | owner | GET mirrors/west/lag?topics=b.*
         403 | partial | POST mirrors/west/pause
         403 | partial | POST mirrors/west/pause {'topics':['salaries']}
@@ -381,5 +392,56 @@ final class AdminApiTest {
     @ValueSource(strings = {"--listen=0.0.0.0:8480", "--tls-key=key.pem", "--listen=8480", "--listen=127.0.0.1:70000"})
     void anUnsafeOrInvalidListenerIsRejected(String option) {
         assertThat(cluster.runIn(Map.of(), "serve", option).err()).contains("KM1041");
+    }
+
+    @Test
+    void anOwnerCannotReplaceThePatternsOfAStoppedMirror() {
+        cluster.state.seed(
+                Samples.desired("west", "orders", Desired.STOPPED),
+                Samples.desired("west", "salaries", Desired.STOPPED));
+        assertThat(send("owner", "POST mirrors/west/start {'topics':['orders']}")
+                        .text())
+                .contains("KM3011", "with patterns");
+    }
+
+    @Test
+    void waitingOperationsDoNotBlockAFailover() {
+        CompletableFuture<Object> never = new CompletableFuture<>();
+        try (Operations operations = new Operations()) {
+            Invocation call = invocation("west");
+            Function<Route, Receipt> submit = route -> operations.submit(
+                    call,
+                    new LazyState(() ->
+                            new FakeCluster().destinations().open(call.cluster().config(), false, call.clock())),
+                    new Input(route, Map.of()),
+                    UUID.randomUUID().toString(),
+                    () -> state -> never.join());
+            assertThat(Stream.of(Route.SYNC, Route.SYNC, Route.START, Route.PROMOTE)
+                            .map(submit))
+                    .hasSize(4);
+
+            assertThatThrownBy(() -> submit.apply(Route.PAUSE)).hasMessageContaining("KM4010");
+            assertThat(submit.apply(Route.FAILOVER).operation().state()).isEqualTo(OperationReport.State.RUNNING);
+        } finally {
+            never.complete("ended");
+        }
+    }
+
+    @Test
+    void aFailoverStatesItsLossAndBoundsAsFields() {
+        cluster.state.seed(new StateRecord(
+                new RecordKey.RpoLimit("west", "orders"),
+                new RpoLimit(Samples.id("orders"), Samples.GENERATION, 1, 60_000, 0, true, 0, false, false)));
+
+        JsonNode result = run("owner", "POST mirrors/west/failover {'yes':true,'timeout':'1s'}", "key")
+                .body()
+                .path("result");
+
+        assertThat(result.at("/details/RPO limit 60 s").asText())
+                .as("%s", result)
+                .isEqualTo("orders");
+        assertThat(result.path("rpoBounds").toString())
+                .contains("\"topic\":\"orders\",\"maxMs\":60000,\"proven\":true");
+        assertThat(result.at("/loss/certainty").asText()).isEqualTo("UNKNOWN");
     }
 }

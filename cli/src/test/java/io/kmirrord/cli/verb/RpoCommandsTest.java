@@ -128,7 +128,7 @@ final class RpoCommandsTest {
     void aGapEndsTheBound() {
         limit(LIMIT);
         cluster.state.seed(Samples.missing("west", "orders", 0, 10, 20));
-        assertThat(RpoEffects.bounds(cluster.state.view(), "west", Set.of("orders"), Set.of()))
+        assertThat(RpoEffects.details(RpoEffects.bounds(cluster.state.view(), "west", Set.of("orders"), Set.of())))
                 .containsOnlyKeys(RpoEffects.UNPROVEN);
     }
 
@@ -137,7 +137,7 @@ final class RpoCommandsTest {
         limit(LIMIT);
         Cuts.Cut rewind = new Cuts.Cut(new EffectId(Samples.GENERATION, 7, 1), SalvageReason.REWIND, 5, 9, 4, 100);
         cluster.state.seed(Samples.cut("west", "orders", 1, Samples.GENERATION, new Cuts(1, 4, 100, List.of(rewind))));
-        assertThat(RpoEffects.bounds(cluster.state.view(), "west", Set.of("orders"), Set.of()))
+        assertThat(RpoEffects.details(RpoEffects.bounds(cluster.state.view(), "west", Set.of("orders"), Set.of())))
                 .containsOnlyKeys(BOUND + ", plus the truncation");
     }
 

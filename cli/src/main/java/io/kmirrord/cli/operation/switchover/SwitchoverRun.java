@@ -3,6 +3,7 @@ package io.kmirrord.cli.operation.switchover;
 
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.OlderRecords;
 import io.kmirrord.cli.failback.ReverseMirror;
@@ -38,6 +39,7 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -52,6 +54,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The steps of a switchover (hazards.md#abort-against-commit). For one thread; blocks. */
 public final class SwitchoverRun {
@@ -74,6 +77,7 @@ public final class SwitchoverRun {
     private final Map<String, String> details = new TreeMap<>(Map.of(
             TO_RESTART, "unknown (the switchover is already committed, or the coordinator is older than 0.4.0)"));
     private List<MoveFinding> findings = List.of();
+    private @Nullable Figure loss;
 
     public SwitchoverRun(
             Invocation call, ClusterPair pair, SwitchoverRequest options, TopicPatterns patterns, ChangeMode change) {
@@ -211,7 +215,8 @@ public final class SwitchoverRun {
             findings = opened.findings();
         }
         compare(plan, stamp);
-        return reverse(plan, clients);
+        ChangeReport reversed = reverse(plan, clients);
+        return loss == null ? reversed : reversed.withLoss(loss, List.of());
     }
 
     /** Returns the clients to move, which are checked now because they are moved only after the commit. */
@@ -391,6 +396,7 @@ public final class SwitchoverRun {
             // A topic that is already mirrored back can no longer be compared, and equal end offsets do not show
             // removed records.
             details.put("records lost", "0");
+            loss = Figure.of(new Quantity.Exact(0, call.clock().millis()));
         }
     }
 

@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -38,6 +39,9 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class KafkaPermissions implements Permissions {
     private static final int TIMEOUT_MS = 20_000;
 
+    /** Every request bootstraps, and must get past several dead hosts. */
+    private static final int BROKER_TIMEOUT_MS = 4_000;
+
     /** Matches few ACLs or none: only the error of the request matters. */
     private static final AclBindingFilter PROBE = new AclBindingFilter(
             new ResourcePatternFilter(ResourceType.TOPIC, Permissions.resource(""), PatternType.LITERAL),
@@ -51,8 +55,13 @@ public final class KafkaPermissions implements Permissions {
         // A switchover recognizes it by this, and does not move it with the applications.
         properties.put(AdminClientConfig.CLIENT_ID_CONFIG, "kmirrord-mirrorctl");
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
-        properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MS / 2);
-        admin = AnswerLimit.of(Admin.create(properties));
+        properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, BROKER_TIMEOUT_MS);
+        properties.putIfAbsent(AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, BROKER_TIMEOUT_MS);
+        try {
+            admin = AnswerLimit.of(Admin.create(properties));
+        } catch (KafkaException e) {
+            throw failure(Objects.requireNonNullElse(e.getCause(), e));
+        }
     }
 
     /**

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.rpo;
+
+/**
+ * What a topic's RPO limit says about the loss of its failover. Immutable.
+ *
+ * @param proven whether the limit bounds the loss, under the conditions in the report's notes
+ * @param untilFailover whether the bound excludes what the source accepts after an automatic release
+ * @param plusTruncation whether a consistent failover has truncated further records
+ */
+public record RpoBound(String topic, long maxMs, boolean proven, boolean untilFailover, boolean plusTruncation) {}
