@@ -24,6 +24,7 @@ import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveEffect;
+import io.kmirrord.statemachine.assessment.MoveRule;
 import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -77,7 +78,8 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         Observation seen =
                 Snapshot.despiteErrors(check.call(), check.destination(), before, check.selected(), heartbeats);
         Evidence known = check.evidence(seen);
-        return new Result(gaps(known).before(withFindings(report, seen, known)), MissingTopics.details(known));
+        ChangeReport assessed = withFindings(report, seen, known);
+        return new Result(gaps(known).before(assessed), missing(assessed, known));
     }
 
     /** Completes the report of a command that has waited for its goals. */
@@ -100,7 +102,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         Set<String> topics =
                 report.partitions().stream().map(PartitionResult::topic).collect(Collectors.toSet());
         Evidence opened = known.with(seen.evidence(topics::contains).partitions(), known.coverage());
-        Result result = withDetails(report, StopDetails.of(after, goals, opened), topics, MissingTopics.details(known));
+        Result result = withDetails(report, StopDetails.of(after, goals, opened), topics, missing(report, known));
         return new Result(gaps(opened).after(result.report()), result.recorded());
     }
 
@@ -243,5 +245,14 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                     "run `kmirrord --failover` on each broker host"));
         }
         return report.withPartitions(results);
+    }
+
+    private static Map<String, String> missing(ChangeReport assessed, Evidence known) {
+        return MissingTopics.details(
+                known,
+                assessed.findings().stream()
+                        .filter(one -> one.rule() == MoveRule.MISSING)
+                        .flatMap(one -> one.scope().stream())
+                        .collect(Collectors.toSet()));
     }
 }

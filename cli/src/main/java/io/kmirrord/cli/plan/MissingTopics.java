@@ -5,9 +5,6 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.MirrorReports;
-import io.kmirrord.statemachine.assessment.Move;
-import io.kmirrord.statemachine.assessment.MoveRule;
-import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -20,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,12 +32,8 @@ public final class MissingTopics {
 
     private MissingTopics() {}
 
-    /** Returns the details to record, from the evidence before the stop. */
-    public static Map<String, String> details(Evidence evidence) {
-        Set<String> missing = MoveTable.entries(Move.FAILOVER, evidence).stream()
-                .filter(entry -> entry.rule() == MoveRule.MISSING)
-                .flatMap(entry -> entry.finding().scope().stream())
-                .collect(Collectors.toSet());
+    /** Returns the details to record, from the evidence before the stop and the names in its findings of the rule MISSING. */
+    public static Map<String, String> details(Evidence evidence, Set<String> missing) {
         Map<String, String> details = new TreeMap<>();
         evidence.partitions().stream()
                 .filter(one -> missing.contains(one.name()))

@@ -3,6 +3,7 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record HistoryReport(List<Row> operations) {
     /** Key among the stored details of an operation that the coordinator rejected; its value is the error number. */
     public static final String REJECTED = "rejected";
-
-    /** The verb under which the admin API stores a request. It is not shown, because the operation has its own entry. */
-    public static final String API_REQUEST = "api request";
 
     /**
      * An operation.
@@ -85,7 +83,7 @@ public record HistoryReport(List<Row> operations) {
         for (var record : view.records()) {
             if (record.key() instanceof RecordKey.Operation key
                     && record.value() instanceof RecordValue.Operation operation
-                    && !operation.verb().equals(API_REQUEST)
+                    && !operation.verb().equals(ApiReceipts.VERB)
                     && mirror.map(key.mirror()::equals).orElse(true)) {
                 operations.put(key, operation);
             }

@@ -7,8 +7,8 @@ import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.Stamp;
-import io.kmirrord.cli.report.HistoryReport;
 import io.kmirrord.cli.server.http.Slots;
+import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -122,7 +122,7 @@ final class Operations implements AutoCloseable {
         try {
             state.get()
                     .write(List.of(
-                            stamp.operation(call.mirror(), HistoryReport.API_REQUEST, List.of()),
+                            stamp.operation(call.mirror(), ApiReceipts.VERB, List.of()),
                             receipt.with(running.unknown()).record(stamp)));
         } catch (RuntimeException e) {
             slots.release(principal);

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.kmirrord.cli.io.Json;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.progress.GoalStatus;
+import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -29,7 +30,6 @@ import java.util.Optional;
  * @param quotesCoordinator see {@link Input#quotesCoordinator}
  */
 record Receipt(String fingerprint, boolean quotesCoordinator, OperationReport operation) {
-    private static final String KEY = "api.receipt";
 
     /** Every daemon keeps the history in memory. */
     private static final int MAX_CHARACTERS = 8 << 10;
@@ -38,7 +38,7 @@ record Receipt(String fingerprint, boolean quotesCoordinator, OperationReport op
 
     static Optional<Receipt> read(StateView view, String mirror, String id) {
         return view.get(new RecordKey.OperationOutcome(mirror, id))
-                .map(value -> ((RecordValue.Outcome) value).details().get(KEY))
+                .map(value -> ((RecordValue.Outcome) value).details().get(ApiReceipts.KEY))
                 .map(Receipt::decode);
     }
 
@@ -74,7 +74,7 @@ record Receipt(String fingerprint, boolean quotesCoordinator, OperationReport op
                 operation.state() == OperationReport.State.SUCCEEDED,
                 operation.verb() + ": " + operation.state(),
                 stamp.nowMs(),
-                Map.of(KEY, json));
+                Map.of(ApiReceipts.KEY, json));
     }
 
     private static JsonNode shorten(JsonNode node, int elements) {

@@ -396,6 +396,16 @@ final class AdminApiTest {
 
     @Test
     void anOwnerCannotReplaceThePatternsOfAStoppedMirror() {
+        cluster.state.seed(new StateRecord(
+                new RecordKey.Mirror("west", 9, "started"),
+                new RecordValue.Mirror(
+                        Map.of("source.profile", "west"),
+                        List.of("orders", "sal.*"),
+                        List.of(),
+                        "source",
+                        0,
+                        false,
+                        nowMs)));
         cluster.state.seed(
                 Samples.desired("west", "orders", Desired.STOPPED),
                 Samples.desired("west", "salaries", Desired.STOPPED));

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.cleanup;
 
 import io.kmirrord.daemon.coordinator.topics.MovedTopics;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -252,7 +253,8 @@ record ObsoleteRecords(
                 }
             } else if (record.key() instanceof RecordKey.OperationOutcome key
                     && record.value() instanceof RecordValue.Outcome outcome
-                    && outcome.atMs() >= endedMs) {
+                    && outcome.atMs() >= endedMs
+                    && !outcome.details().containsKey(ApiReceipts.KEY)) {
                 // It can name the topics that a failover found missing.
                 kept.add(key.operationId());
             } else if (record.key() instanceof RecordKey.MirrorTopic key

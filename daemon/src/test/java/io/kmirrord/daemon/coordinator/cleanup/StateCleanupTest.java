@@ -9,6 +9,7 @@ import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -228,6 +229,10 @@ final class StateCleanupTest {
                 new RecordKey.MirrorTopic("m", "t-live", 10, 1, "op"),
                 new RecordValue.MirrorTopic(LIVE, Desired.STOPPED, false, false, 21));
         IntStream.range(20, 25).forEach(at -> operation("s" + at, "stop", at));
+        operation("receipt", ApiReceipts.VERB, 22);
+        site.topic.put(
+                new RecordKey.OperationOutcome("m", "receipt"),
+                new RecordValue.Outcome(true, "", -1, 22, Map.of(ApiReceipts.KEY, "{}")));
         passTheDelay();
         assertThat(history()).containsOnly("s21", "s22", "s23", "s24");
         assertThat(site.states.facts("m").own()).containsOnlyKeys("t-live");
