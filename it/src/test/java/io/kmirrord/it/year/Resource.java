@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** What is sampled, and by how much it may grow after the first months. No allowance depends on the length of the run. */
+/** A sampled resource, with its allowed growth after the first months. No allowance depends on the length of the run. */
 enum Resource {
     DAEMON_HEAP_KIB(6 << 10),
     /** Live instances of our own classes, which show a leak that is too small for the heap's allowance. */

@@ -165,7 +165,7 @@ final class YearIT {
         topics += switched.ids().size();
         if (month % 2 == 1) {
             // Before most topics exist: each partition of a reversal costs TLS handshakes, which are slow without the
-            // C2 compiler.
+            // optimizing compiler.
             run("east switchover west --yes --timeout 3m");
             load.startOn(east);
             run("west switchover east --yes --timeout 3m");
