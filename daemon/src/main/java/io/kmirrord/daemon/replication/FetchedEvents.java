@@ -8,6 +8,7 @@ import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.protocol.WireException;
+import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +47,7 @@ final class FetchedEvents {
                 return new CopyEvent.Unusable(attempt, FailureCode.UNSAFE_BATCH, unsafe.get());
             }
             long from = answer.position().fetchOffset();
-            if (tombstonesMayBeGone
-                    && (jumps(headers, from) || headers.stream().anyMatch(FetchedEvents::lacksRecords))) {
+            if (tombstonesMayBeGone && isCompacted(headers, from)) {
                 return new CopyEvent.TombstonesMissed(attempt, from);
             }
             BatchRange range = range(headers, answer.records().readableBytes());
@@ -82,7 +82,7 @@ final class FetchedEvents {
         return true;
     }
 
-    /** Returns whether offsets are missing between batches. Only compaction at the source explains that. */
+    /** Returns whether offsets are missing between batches. Only compaction or an offset gap explains that. */
     private static boolean jumps(List<BatchHeader> headers, long fetchOffset) {
         long next = fetchOffset;
         for (BatchHeader header : headers) {
@@ -90,6 +90,22 @@ final class FetchedEvents {
                 return true;
             }
             next = header.nextOffset();
+        }
+        return false;
+    }
+
+    /** Returns whether records are missing. There never were any between the marks of one stop (decision 0016). */
+    static boolean isCompacted(List<BatchHeader> headers, long fetchOffset) {
+        long next = fetchOffset;
+        int previousStop = -1;
+        for (BatchHeader header : headers) {
+            int stop = header.isControl() && header.producerId() < 0 ? header.leaderEpoch() / EpochBlocks.BLOCK : -1;
+            boolean offsetGap = stop > 0 && stop == previousStop;
+            if ((header.baseOffset() > next && !offsetGap) || lacksRecords(header)) {
+                return true;
+            }
+            next = header.nextOffset();
+            previousStop = stop;
         }
         return false;
     }

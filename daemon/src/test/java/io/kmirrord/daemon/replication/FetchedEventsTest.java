@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.daemon.fake.FakeBatch;
 import io.kmirrord.daemon.fake.FakeFetched;
 import io.kmirrord.daemon.fake.FakeSource;
+import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -85,5 +87,19 @@ final class FetchedEventsTest {
         try (FakeFetched answer = new FakeFetched(new FakeSource(), FROM_100, Errors.NONE, 200, 0, bytes)) {
             assertThat(FetchedEvents.of(7, answer, true)).isEqualTo(new CopyEvent.TombstonesMissed(7, 100));
         }
+    }
+
+    private static BatchHeader mark(long offset, int stop) {
+        return new BatchHeader(0, 78, offset, stop << 20, 0, (short) 0x20, 0, 0, 0, -1, (short) -1, -1, 1);
+    }
+
+    @Test
+    void onlyTheOffsetsBetweenTheMarksOfOneStopNeverHeldTombstones() {
+        assertThat(FetchedEvents.isCompacted(List.of(mark(100, 1), mark(5_100, 1)), 100))
+                .isFalse();
+        assertThat(FetchedEvents.isCompacted(List.of(mark(100, 1), mark(5_100, 2)), 100))
+                .isTrue();
+        assertThat(FetchedEvents.isCompacted(List.of(mark(101, 1), mark(5_101, 1)), 100))
+                .isTrue();
     }
 }

@@ -80,7 +80,11 @@ final class OffsetGapIT {
         west = sites.cluster("west");
         east = sites.cluster("east");
         Records.create(west, EVENTS.topic(), 2, 1);
-        Records.create(west, new NewTopic(TABLE.topic(), 2, (short) 1).configs(Map.of("cleanup.policy", "compact")));
+        // Its tombstones expire before the failback, which must not take the gap for removed ones.
+        Records.create(
+                west,
+                new NewTopic(TABLE.topic(), 2, (short) 1)
+                        .configs(Map.of("cleanup.policy", "compact", "delete.retention.ms", "1")));
         Records.create(west, new NewTopic(STATE_LOG.topic(), 1, (short) 1).configs(Map.of("retention.ms", "-1")));
         Records.write(west, EVENTS, 500, "old");
         Records.write(west, STATE_LOG, 1, "old");
@@ -91,7 +95,7 @@ final class OffsetGapIT {
                 .get();
         sites.run(
                 ExitCode.OK,
-                "--cluster east create west --source west --topics g-.* --set groups.exclude=workers --set failover.offset.gap="
+                "--cluster east create west --source west --topics g-.* --set on.long.pause=fail --set groups.exclude=workers --set failover.offset.gap="
                         + GAP);
         sites.run(ExitCode.OK, "--cluster east start west");
         awaitEqualEnds();
@@ -220,7 +224,7 @@ final class OffsetGapIT {
                 .all()
                 .get();
 
-        sites.run(ExitCode.OK, "--cluster east failback west --yes --confirm-loss 300");
+        sites.run(ExitCode.OK, "--cluster east failback west --yes --confirm-loss 300 --timeout 3m");
 
         awaitEqualEnds();
         sites.run(ExitCode.OK, "--cluster west verify east");
