@@ -91,13 +91,16 @@ record RpoReleases(Invocation call, Destination destination, MirrorSnapshot fact
         if (reporting.isEmpty()) {
             return Optional.of(Set.of());
         }
-        Set<Integer> working = call.waiter(source, PATIENCE.dividedBy(2), "the topics are open")
-                .until(
-                        () -> reporting.stream()
-                                .filter(node ->
-                                        call.heartbeats(source).problem(node).isEmpty())
-                                .collect(Collectors.toSet()),
-                        nodes -> !nodes.isEmpty());
+        // The daemons report a new limit a moment after it is enforced.
+        return call.waiter(source, PATIENCE.dividedBy(2), "the topics are open")
+                .until(() -> unlisted(source, reporting, topics), Optional.of(Set.of())::equals);
+    }
+
+    private Optional<Set<String>> unlisted(Destination source, List<Integer> nodes, Set<String> topics) {
+        Heartbeats heartbeats = call.heartbeats(source);
+        List<Integer> working = nodes.stream()
+                .filter(node -> heartbeats.problem(node).isEmpty())
+                .toList();
         return working.isEmpty()
                 ? Optional.empty()
                 : Optional.of(source.read(view -> notEnforced(RpoEvidence.enforced(view, working::contains), topics)));

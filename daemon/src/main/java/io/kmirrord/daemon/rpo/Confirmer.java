@@ -91,6 +91,7 @@ final class Confirmer {
         partitions = current;
         collect(nowMs);
         seen.keySet().retainAll(current.stream().map(Local::name).collect(Collectors.toSet()));
+        metadata.keySet().retainAll(current.stream().map(Local::topic).collect(Collectors.toSet()));
         Map<Integer, List<Local>> byLeader = new HashMap<>();
         for (Local one : current) {
             // Until its leader responds, a partition has used at least the time for which it has been here.

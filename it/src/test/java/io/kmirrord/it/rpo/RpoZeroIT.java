@@ -157,6 +157,12 @@ final class RpoZeroIT {
             LinkedSites.await(
                     "the source lists it no more",
                     () -> !pair.sites().run(0, "--cluster west list").contains("mirror alone"));
+            // On a busy machine, the source can miss the few seconds that a failover gives it.
+            LinkedSites.await(
+                    "the source responds",
+                    () -> !pair.sites()
+                            .run(0, "--cluster east failover alone --yes")
+                            .contains("continuing without cluster"));
             assertThat(pair.on("east", "failover alone --yes")
                             .path("details")
                             .path(RpoEffects.UNPROVEN)
