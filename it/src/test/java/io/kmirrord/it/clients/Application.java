@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.clients;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kmirrord.testkit.process.CacheDir;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.ProcessSpec;
@@ -10,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -114,7 +117,12 @@ final class Application implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Starts the process again after {@link #close}. */
+    /** Lets the process shut down cleanly. */
+    void stop() {
+        assertThat(process.stop(Duration.ofMinutes(2))).as("a clean shutdown").isTrue();
+    }
+
+    /** Starts the process again after {@link #stop} or {@link #close}. */
     void start() {
         process = SupervisedProcess.start(spec);
     }

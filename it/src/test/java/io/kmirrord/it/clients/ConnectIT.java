@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Clients;
-import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Records;
+import io.kmirrord.it.fixture.Tour;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The Connect row of docs/applications.md: a worker with an exactly-once source and a sink. */
+/** The Connect row of docs/applications.md: a worker with an exactly-once source and a sink. The tests build on each other. */
 @Tag("applications")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConnectIT {
@@ -44,6 +44,7 @@ final class ConnectIT {
     static final Clusters CLUSTERS = new Clusters();
 
     private static TwoSites sites;
+    private static Tour tour;
     private static ConnectWorker connect;
     private static Application worker;
 
@@ -56,7 +57,8 @@ final class ConnectIT {
         worker = CLUSTERS.manage(new Application(command(connect, sites.bootstrapName())));
         connect.startConnectors();
         awaitProgress();
-        sites.mirror("app-.*");
+        tour = new Tour(sites);
+        tour.mirror("app-.*", "consistent.failover=true");
     }
 
     @Test
@@ -96,25 +98,61 @@ final class ConnectIT {
     void afterASwitchoverAndARestartEveryLineIsWrittenOnce() {
         assertThat(sites.moveTo("east")).contains(IDS, "records lost: 0");
         worker.close();
-        worker.start();
-        awaitProgress();
-        connect.close();
-
-        List<Long> lines = Application.values(connect.input());
-        soon().untilAsserted(() -> {
-            assertThat(Committed.records(sites.cluster("east"), TOPIC).stream()
-                            .map(one -> Long.valueOf(one.value()))
-                            .toList())
-                    .isEqualTo(lines);
-            assertThat(Fleet.missing(lines, worker.values()))
-                    .as("skipped by the sink")
-                    .isEmpty();
-        });
+        resume("east");
         // East keeps the mirrored producers of a partition until its first local write, and has no ids for them.
         assertThat(sites.run(ExitCode.OK, "--cluster west plan switchover east"))
                 .contains(TO_RESTART + TOPIC + "-source-0", "; unknown for ")
                 .doesNotContain("CONNECT_ON_BOTH");
         assertThat(sites.moveTo("east")).as("a repeated command").contains(TO_RESTART + "unknown");
+    }
+
+    @Test
+    @Order(3)
+    void afterTheSwitchBackEveryLineIsWrittenOnce() {
+        assertThat(sites.moveTo("west")).contains("records lost: 0");
+        worker.close();
+        resume("west");
+    }
+
+    @Test
+    @Order(4)
+    void afterAPromotionEveryLineIsWrittenOnce() {
+        worker.stop();
+        tour.promoteEast();
+        resume("east");
+    }
+
+    /** The source's transactions connect its records and its offsets, so it needs no declared order. */
+    @Test
+    @Order(5)
+    void afterADisasterWithTheOffsetsAheadEveryLineIsWrittenOnce() {
+        tour.failBack();
+        tour.awaitRecoveryPoint();
+        tour.lag(TOPIC);
+        int commits = tour.values("east", TOPIC + "-offsets").size();
+        soon().until(() -> tour.values("west", TOPIC + "-offsets").size() > commits + 1);
+        assertThat(tour.values("west", TOPIC))
+                .hasSizeLessThan(tour.values("east", TOPIC).size());
+        tour.loseEast();
+        worker.close();
+
+        tour.failOverConsistently();
+        resume("west");
+    }
+
+    /** Starts the worker, and requires every line up to a new one: once in the topic, and at least once in the sink. */
+    private static void resume(String cluster) {
+        sites.repoint(cluster);
+        worker.start();
+        awaitProgress();
+        List<Long> lines = connect.lines();
+        soon().untilAsserted(() -> {
+            assertThat(tour.values(cluster, TOPIC).stream().map(Long::valueOf).toList())
+                    .startsWith(lines.toArray(Long[]::new));
+            assertThat(Fleet.missing(lines, worker.values()))
+                    .as("skipped by the sink")
+                    .isEmpty();
+        });
     }
 
     private static ProcessSpec command(ConnectWorker of, String bootstrap) throws IOException {

@@ -25,24 +25,34 @@ import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** A distributed Connect worker: a source connector writes a growing file to a topic, and a sink writes that topic to the ledger. Not thread-safe. */
-final class ConnectWorker implements AutoCloseable {
+public final class ConnectWorker implements AutoCloseable {
     static final String SINK_GROUP = "connect-sink";
 
-    private static final String ID = Client.CONNECT.id();
+    /** The topic of both connectors, and the prefix of the internal topics. */
+    public static final String ID = Client.CONNECT.id();
 
     private final String url =
             "http://127.0.0.1:" + FreePorts.pick(1, new Random()).get(0);
     private final ScheduledExecutorService feed = Executors.newSingleThreadScheduledExecutor();
     private final Path dir;
+    private final Function<KafkaVersion, List<Path>> runtime;
 
+    /** MirrorMaker's class path contains the Connect runtime. */
     ConnectWorker(Path dir) {
+        this(dir, KafkaClassPath::mirrorMaker);
+    }
+
+    /** Takes the class path of a worker, to which it adds the FileStream connectors. */
+    public ConnectWorker(Path dir, Function<KafkaVersion, List<Path>> runtime) {
+        this.runtime = runtime;
         this.dir = dir;
     }
 
-    /** @param overrides further lines of the worker's properties */
-    ProcessSpec command(String bootstrap, String... overrides) throws IOException {
+    /** Returns the worker's command, with further lines for its properties. */
+    public ProcessSpec command(String bootstrap, String... overrides) throws IOException {
         Path settings = Files.writeString(
                 dir.resolve("worker.properties"), """
                 bootstrap.servers=%1$s
@@ -61,12 +71,12 @@ final class ConnectWorker implements AutoCloseable {
                 value.converter=org.apache.kafka.connect.storage.StringConverter
                 plugin.discovery=service_load
                 """.formatted(bootstrap, url, ID) + String.join("\n", overrides));
-        // MirrorMaker's class path contains the Connect runtime, which must have the version of the connectors.
+        // The runtime must have the version of the connectors.
         KafkaVersion version = Versions.DESTINATIONS.stream()
                 .filter(one -> one.major() == 4 && one.minor() == 3)
                 .findFirst()
                 .orElseThrow();
-        List<Path> classPath = new ArrayList<>(KafkaClassPath.mirrorMaker(version));
+        List<Path> classPath = new ArrayList<>(runtime.apply(version));
         JavaCommand.ownClassPath().stream()
                 .filter(jar -> jar.toString().contains("connect-file"))
                 .forEach(classPath::add);
@@ -77,7 +87,7 @@ final class ConnectWorker implements AutoCloseable {
     }
 
     /** Creates both connectors once the worker is up, and starts to append to the source's file. */
-    void startConnectors() {
+    public void startConnectors() {
         var unused = feed.scheduleWithFixedDelay(
                 () -> Application.append(input(), Long.toString(System.currentTimeMillis())),
                 0,
@@ -88,8 +98,12 @@ final class ConnectWorker implements AutoCloseable {
     }
 
     private void configure(String name, String type, String topicKey, Path file) {
-        String body = """
-                {"connector.class": "%s", "%s": "%s", "file": "%s"}""".formatted(type, topicKey, ID, file);
+        configure(name, """
+                {"connector.class": "%s", "%s": "%s", "file": "%s"}""".formatted(type, topicKey, ID, file));
+    }
+
+    /** Creates a connector from its JSON config, once the worker is up. */
+    public void configure(String name, String body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url + "/connectors/" + name + "/config"))
                 .header("Content-Type", "application/json")
                 .timeout(Duration.ofMinutes(1))
@@ -105,6 +119,16 @@ final class ConnectWorker implements AutoCloseable {
                     HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
                     assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
                 });
+    }
+
+    /** Returns the lines of the source's file. */
+    public List<Long> lines() {
+        return Application.values(input());
+    }
+
+    /** Returns the lines of the sink's file. */
+    public List<Long> delivered() {
+        return Application.values(Application.ledger(dir));
     }
 
     Path input() {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.serialization.SimpleStringSchema;
 import org.apache.flink.configuration.Configuration;
@@ -18,38 +20,46 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /**
  * A Flink job that copies a topic exactly once to one topic for each transaction naming strategy, and stops with a savepoint.
- * Arguments: bootstrap servers, the number of records to copy, the file for the savepoint's path, and optionally a savepoint to restore.
+ * Arguments: bootstrap servers, the number of records to copy, and optionally a savepoint to restore. Returns the new savepoint.
  */
-public final class CopyJob {
+public final class FlinkJob {
     private static final Semaphore COPIED = new Semaphore(0);
 
     public static void main(String[] arguments) throws Exception {
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> fail(failure));
-        String servers = arguments[0];
-        Path result = Path.of(arguments[2]);
+        JobHost.serve(FlinkJob::copy);
+    }
+
+    private static String copy(List<String> arguments) throws Exception {
+        COPIED.drainPermits();
+        String servers = arguments.get(0);
         Configuration configuration = configuration();
-        if (arguments.length > 3) {
-            configuration.setString("execution.state-recovery.path", arguments[3]);
+        if (arguments.size() > 2) {
+            configuration.setString("execution.state-recovery.path", arguments.get(2));
         }
         StreamExecutionEnvironment flink = StreamExecutionEnvironment.createLocalEnvironment(1, configuration);
         KafkaSource<String> source = KafkaSource.<String>builder()
                 .setBootstrapServers(servers)
-                .setTopics("flink-input")
+                .setTopics("jobs-input")
                 .setGroupId("flink")
                 .setValueOnlyDeserializer(new SimpleStringSchema())
                 .build();
         DataStream<String> values = flink.fromSource(source, WatermarkStrategy.noWatermarks(), "input")
                 .uid("input")
-                .map(CopyJob::count);
+                .map(FlinkJob::count);
         for (TransactionNamingStrategy naming : TransactionNamingStrategy.values()) {
             values.sinkTo(sink(servers, naming)).uid(naming.name());
         }
         JobClient job = flink.executeAsync();
-        job.getJobExecutionResult().exceptionally(CopyJob::fail);
-        COPIED.acquire(Integer.parseInt(arguments[1]));
-        String folder = result.getParent().toUri().toString();
-        Files.writeString(result, job.stopWithSavepoint(false, folder, SavepointFormatType.CANONICAL).get());
-        System.exit(0);
+        CompletableFuture<?> end = job.getJobExecutionResult();
+        while (!COPIED.tryAcquire(Integer.parseInt(arguments.get(1)), 100, TimeUnit.MILLISECONDS)) {
+            if (end.isDone()) {
+                throw new IllegalStateException("the job ended early: " + end.get());
+            }
+        }
+        String folder = Path.of("savepoints").toUri().toString();
+        String savepoint = job.stopWithSavepoint(false, folder, SavepointFormatType.CANONICAL).get();
+        end.get();
+        return savepoint;
     }
 
     private static Configuration configuration() {
@@ -74,7 +84,7 @@ public final class CopyJob {
                 // Flink's default exceeds the broker's transaction.max.timeout.ms.
                 .setProperty("transaction.timeout.ms", "900000")
                 .setRecordSerializer(KafkaRecordSerializationSchema.builder()
-                        .setTopic("flink-" + naming.name())
+                        .setTopic("jobs-" + naming.name())
                         .setValueSerializationSchema(new SimpleStringSchema())
                         .build())
                 .build();
@@ -83,11 +93,5 @@ public final class CopyJob {
     private static String count(String value) {
         COPIED.release();
         return value;
-    }
-
-    private static <T> T fail(Throwable failure) {
-        failure.printStackTrace();
-        Runtime.getRuntime().halt(1);
-        throw new AssertionError(failure);
     }
 }
