@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.streaming.DataStreamReader;
@@ -40,6 +41,8 @@ public final class SparkJob {
                 .writeStream()
                 .format("kafka")
                 .option("kafka.bootstrap.servers", arguments.get(0))
+                // Spark caches producers by their settings, and a restarted application has a new one.
+                .option("kafka.client.id", UUID.randomUUID().toString())
                 .option("topic", "jobs-spark")
                 .option("checkpointLocation", Path.of("checkpoint").toUri().toString())
                 .trigger(Trigger.ProcessingTime(500))
