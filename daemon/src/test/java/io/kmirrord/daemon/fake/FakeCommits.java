@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 
 /** Holds a transactional id in memory, one of several that share it, and commits into groups. Thread-safe. */
 public final class FakeCommits implements GroupCommits {
@@ -86,7 +87,7 @@ public final class FakeCommits implements GroupCommits {
         beforeCommit = () -> {};
         if (holder.get() != this) {
             holds = false;
-            return CompletableFuture.failedFuture(new IllegalStateException("fenced"));
+            return CompletableFuture.failedFuture(new ProducerFencedException("fenced"));
         }
         Map<String, CommitRefusal> refused = new HashMap<>();
         asked.forEach((group, offsets) -> {
@@ -110,7 +111,7 @@ public final class FakeCommits implements GroupCommits {
     public synchronized CompletableFuture<Map<String, CommitRefusal>> remove(Map<String, Set<TopicPartition>> asked) {
         if (holder.get() != this) {
             holds = false;
-            return CompletableFuture.failedFuture(new IllegalStateException("fenced"));
+            return CompletableFuture.failedFuture(new ProducerFencedException("fenced"));
         }
         Map<String, CommitRefusal> refused = new HashMap<>();
         asked.forEach((group, partitions) -> {

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -140,13 +141,16 @@ public final class GroupSync implements AutoCloseable {
         }
     }
 
-    /** Kafka forgets an idle transactional id. As after any takeover, everything is read again before the commit. */
+    /**
+     * Kafka forgets an idle transactional id, and every stop fences it; only the next commit finds out, however much later. The second
+     * attempt starts without the id, like a new round, so it takes the id only if there is still something to change.
+     */
     private Ended attemptOrRenew() {
         try {
             return attempt(true);
         } catch (NoAnswerException e) {
-            if (e.reason() instanceof InvalidPidMappingException) {
-                return begin();
+            if (e.reason() instanceof InvalidPidMappingException || e.reason() instanceof ProducerFencedException) {
+                return attempt(true);
             }
             throw e;
         }

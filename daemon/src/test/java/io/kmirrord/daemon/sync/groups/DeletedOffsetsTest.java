@@ -6,7 +6,6 @@ import static io.kmirrord.daemon.sync.groups.GroupsFixture.A1;
 import static io.kmirrord.daemon.sync.groups.GroupsFixture.MIRROR;
 import static io.kmirrord.daemon.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.daemon.fake.FakeCommits;
 import io.kmirrord.daemon.sync.MirrorState;
@@ -221,8 +220,12 @@ final class DeletedOffsetsTest {
     @Test
     void aStopFencesARemoval() {
         site.source.delete("g");
-        commits.beforeCommit(() -> site.holder.set("the stop"));
-        assertThatThrownBy(this::round).hasStackTraceContaining("fenced");
+        commits.beforeCommit(() -> {
+            site.state(A0, 7, StateName.STOPPING);
+            site.state(A1, 7, StateName.STOPPING);
+            site.holder.set("the stop");
+        });
+        round();
         assertThat(offsets("g")).hasSize(2);
     }
 

@@ -239,11 +239,24 @@ final class GroupSyncTest {
             site.state(A0, 7, StateName.STOPPING);
             site.holder.set("the stop");
         });
-        assertThatThrownBy(this::round).hasStackTraceContaining("fenced");
+        round();
+        assertThat(site.here.committed("g", A0)).isEqualTo(at(50, 3));
+        assertThat(site.holder).hasValue("the stop");
         site.state(A0, 7, StateName.STOPPED);
         site.here.commit("g", A0, at(55, 1 << 20));
         assertThat(round().stream().map(Skipped::reason)).containsExactly("NOT_MIRRORING");
         assertThat(site.here.committed("g", A0)).isEqualTo(at(55, 1 << 20));
+    }
+
+    @Test
+    void theFirstRoundAfterAnotherPartitionsStopCommits() {
+        site.source.commit("g", A0, at(50, 3));
+        round();
+        site.state(A1, 7, StateName.STOPPED);
+        site.holder.set("the stop");
+        site.source.commit("g", A0, at(70, 3));
+        round();
+        assertThat(site.here.committed("g", A0)).isEqualTo(at(70, 3));
     }
 
     @Test
