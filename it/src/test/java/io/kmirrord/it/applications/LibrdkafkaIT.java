@@ -80,13 +80,12 @@ final class LibrdkafkaIT {
         Tour.soon().untilAsserted(() -> assertThat(copied("west")).isEqualTo(Tour.PARTITIONS * BACKLOG));
     }
 
+    /** The new cluster rejects the running transaction. After that, the producer is fenced or the consumer stalls. */
     private static void switchOver(String from, String to) throws IOException {
         SupervisedProcess application = resume(from);
         long aborts = aborts(application);
         assertThat(sites.moveTo(to)).contains("transactional ids to restart: rdkafka", "records lost: 0");
         Tour.soon().until(() -> !application.isAlive() || aborts(application) > aborts);
-        System.out.println("PROBE " + copied(to) + application.awaitExit(Duration.ofSeconds(20)) + copied(to)
-                + LogTail.of(application.logFile(), 20));
         application.kill();
     }
 
