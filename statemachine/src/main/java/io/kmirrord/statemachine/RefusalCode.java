@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
-/** Why a coordinator rejects a start or skips a topic. The names are stored, and appear in JSON as {@code reason}. */
+/** The reasons for which a coordinator rejects a start or skips a topic. The names are stored, and appear in JSON as {@code reason}. */
 public enum RefusalCode {
     RESERVED_NODE_ID(
             "a node has the id that is reserved for storing fences",

@@ -4,7 +4,7 @@ package io.kmirrord.cli.operation;
 import java.time.Duration;
 
 /**
- * How a change is carried out. Immutable.
+ * The options that all changes have. Immutable.
  *
  * @param timeout of each wait
  * @param waits whether to wait for the partitions after the desired state is written

@@ -6,7 +6,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import java.util.List;
 import java.util.Optional;
 
-/** How to connect to a cluster. The methods throw a {@code CliException} if its definition cannot be used. */
+/** The connection settings of a cluster. The methods throw a {@code CliException} if its definition cannot be used. */
 public interface Endpoint {
     /** Returns its name among the named clusters, if it has one. */
     Optional<String> name();

@@ -30,7 +30,7 @@ record FindingReport(
         String text,
         String remedy) {
 
-    /** What the words of a finding need to know of its mirror. */
+    /** The facts about a mirror that a finding's text uses. */
     record About(String mirror, Evidence evidence, @Nullable String sourceAwaySince) {}
 
     static FindingReport of(Finding finding, About mirror) {

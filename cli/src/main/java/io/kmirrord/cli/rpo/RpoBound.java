@@ -2,7 +2,7 @@
 package io.kmirrord.cli.rpo;
 
 /**
- * What a topic's RPO limit says about the loss of its failover. Immutable.
+ * The bound that a topic's RPO limit puts on the loss of its failover. Immutable.
  *
  * @param proven whether the limit bounds the loss, under the conditions in the report's notes
  * @param untilFailover whether the bound excludes what the source accepts after an automatic release

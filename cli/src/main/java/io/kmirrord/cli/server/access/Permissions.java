@@ -5,7 +5,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import java.util.Optional;
 import java.util.Set;
 
-/** What one cluster allows an authenticated caller. For one thread; the methods block, and throw UNREACHABLE rather than guess. */
+/** The permissions of an authenticated caller on one cluster. For one thread; the methods block, and throw UNREACHABLE rather than guess. */
 public interface Permissions extends AutoCloseable {
     /** Authenticates callers. Thread-safe. */
     @FunctionalInterface
