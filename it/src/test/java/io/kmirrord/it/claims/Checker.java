@@ -215,8 +215,8 @@ record Checker(Flow flow) {
 
     /** Returns whether the plan of a consistent failover has a point for the topic, which shows that it is recorded. */
     boolean isRecorded(String topic) {
-        JsonNode plan = flow.operator()
-                .report("plan", "failover", flow.operator().mirror(), "--consistent", "--timeout", "10s");
+        JsonNode plan =
+                flow.operator().report("plan", "failover", flow.operator().mirror(), "--consistent");
         return plan.findParents("status").stream()
                 .anyMatch(set -> set.path("status").asText().equals("READY")
                         && set.path("topics").toString().contains(topic + '"'));
