@@ -7,12 +7,12 @@ import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Release;
+import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.it.rpo.WriteLedger;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,11 +36,7 @@ final class RpoUpgradeIT {
                         Map.of(
                                 "west",
                                 Map.of("bootstrap.servers", west.cluster().bootstrapServers())))) {
-            List.of("old", "new", "tight")
-                    .forEach(topic -> Records.create(
-                            west.cluster(),
-                            new NewTopic(topic, 2, (short) 2)
-                                    .configs(Map.of("min.insync.replicas", topic.equals("tight") ? "2" : "1"))));
+            List.of("old", "new", "tight").forEach(topic -> Records.create(west.cluster(), topic, 2, 2));
             east.formerMirrorctl(
                     "create", "west", "--source", "west", "--topics", "old,new,tight", "--set", "replication.factor=2");
             east.formerMirrorctl("start", "west");
@@ -59,6 +55,9 @@ final class RpoUpgradeIT {
                 }
                 assertThat(older.finish()).isEmpty();
                 assertThat(newer.finish()).isEmpty();
+            }
+            try (TopicSettings settings = new TopicSettings(east.cluster())) {
+                settings.set("tight", Map.of("min.insync.replicas", "2"));
             }
             assertThat(run(east, "export")).contains("topics: new").doesNotContain("topics: old");
             assertThat(run(east, "rpo set west --topics tight --max 60s --release-after 1h --yes"))
