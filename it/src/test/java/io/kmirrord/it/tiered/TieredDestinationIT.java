@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -114,7 +115,14 @@ final class TieredDestinationIT {
                 new StringDeserializer())) {
             consumer.assign(List.of(partition));
             consumer.seek(partition, 800);
-            assertThat(consumer.poll(SOON)).first().returns(2_000_000_002L, ConsumerRecord::offset);
+            // A poll that only passes the second mark returns immediately, without records.
+            assertThat(Stream.generate(() -> consumer.poll(SOON))
+                            .limit(2)
+                            .filter(records -> !records.isEmpty())
+                            .findFirst()
+                            .orElseThrow())
+                    .first()
+                    .returns(2_000_000_002L, ConsumerRecord::offset);
         }
     }
 
