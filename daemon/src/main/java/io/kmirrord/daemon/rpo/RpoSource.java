@@ -51,9 +51,10 @@ public final class RpoSource {
         thread.soon(watch);
         requests.serve(RpoRequest.class, thread, RpoParts.UNWRITTEN, (view, key, request) -> {
             AtomicLong offset = new AtomicLong(-1);
+            long dueNs = System.nanoTime() + EVERY.toNanos();
             return () -> {
                 thread.soon(watch);
-                return poll(key.mirror(), request, offset);
+                return poll(key.mirror(), request, offset, dueNs);
             };
         });
     }
@@ -63,14 +64,18 @@ public final class RpoSource {
         return used;
     }
 
-    private Optional<RecordValue.Outcome> poll(String mirror, RpoRequest request, AtomicLong offset) {
+    private Optional<RecordValue.Outcome> poll(String mirror, RpoRequest request, AtomicLong offset, long dueNs) {
         try {
             if (offset.get() < 0) {
                 offset.set(put(request));
             }
             Response.RpoLimits seen = Calls.await(bridge::describeRpoLimits);
             if (seen.viewOffset() >= offset.get()) {
-                return parts.done(request.topicIds().isEmpty() ? listing(mirror, seen) : Map.of());
+                Map<String, String> closed = closed(request, seen);
+                // The wait paces a command that repeats the request until the topics are open.
+                return !closed.isEmpty() && System.nanoTime() - dueNs < 0
+                        ? Optional.empty()
+                        : parts.done(request.topicIds().isEmpty() ? listing(mirror, seen) : closed);
             }
             return System.currentTimeMillis() < request.expiresMs()
                     ? Optional.empty()
@@ -78,6 +83,20 @@ public final class RpoSource {
         } catch (NoAnswerException | IllegalArgumentException e) {
             return parts.failed(e);
         }
+    }
+
+    /** Returns, as keys, the requested topics that a local leader rejects. Unlike the alarms, this includes a leader that was just elected. */
+    private static Map<String, String> closed(RpoRequest request, Response.RpoLimits seen) {
+        Map<String, String> names = new HashMap<>();
+        for (Response.LimitedTopic topic : seen.topics()) {
+            Limit limit = Limit.stored(topic.limit());
+            if (limit.isEnforced()
+                    && (topic.exposure().waitingMs() >= 0 || topic.exposure().exceeds(limit.maxMs()))
+                    && request.topicIds().contains(topic.topicId())) {
+                names.put(topic.name(), "");
+            }
+        }
+        return names;
     }
 
     /** Returns the metadata offset of the last write. */

@@ -211,16 +211,11 @@ final class RpoOnCallIT {
 
         pair.west().node(1).restart();
         pair.awaitWrite("west", "daily", ACCEPTED);
-        await(
-                "the new leader's alarm",
-                () -> pair.on("west", "list")
-                        .at("/rpo/onSource")
-                        .findValuesAsText("mirror")
-                        .contains("late"));
+
         assertThat(pair.sites()
                         .run(
                                 CliError.RPO_FAILED.exitCode(),
-                                "--cluster east rpo set late --max 1h --yes --timeout 20s"))
+                                "--cluster east rpo set late --max 1h --yes --timeout 10s"))
                 .as("a low limit records no time")
                 .contains("still rejects writes to late");
         assertThat(stated("east", "daily", "RPO limit 86400 s")).isEqualTo("daily");

@@ -18,7 +18,6 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -39,7 +38,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -162,14 +160,12 @@ public final class RpoSetRun extends RpoRun {
         if (isRaise(parties, rule, names, present)) {
             List<String> principals = principalsIfLinked(here);
             // The very next attempt, so that a concurrent release wins whatever the clocks.
-            boolean proven = raise(
-                    parties,
-                    names,
-                    limit.apply(present.highestAttempt() + 1)
-                            .withPrincipals(principals)
-                            .at(Limit.Step.ENFORCED));
+            Limit raised = limit.apply(present.highestAttempt() + 1)
+                    .withPrincipals(principals)
+                    .at(Limit.Step.ENFORCED);
+            boolean proven = raise(parties, names, raised);
             if (proven || principals.isEmpty()) {
-                requireOpen(parties, names);
+                requireOpen(parties.source(), ids(records(parties, names, raised)), raised);
                 return principals;
             }
             present = parties.source().read(Quorum.ALL);
@@ -198,17 +194,17 @@ public final class RpoSetRun extends RpoRun {
     }
 
     /** A higher limit opens neither a leader without a confirmed time, nor one whose outage is longer still. */
-    private void requireOpen(Parties parties, List<String> names) {
-        Set<String> onSource = names.stream().map(parties.facts()::sourceName).collect(Collectors.toSet());
-        Function<StateView, List<String>> exceeded =
-                view -> RpoEvidence.onSource(view, node -> true).getOrDefault(call.mirror(), List.of()).stream()
-                        .filter(finding -> finding.code() == FindingCode.RPO_EXCEEDED)
-                        .flatMap(finding -> finding.scope().stream())
-                        .filter(onSource::contains)
-                        .toList();
+    private void requireOpen(RpoRequests source, List<UUID> ids, Limit limit) {
         call.note(VERB + " " + call.mirror() + ": checking that the source accepts writes");
-        List<String> closed =
-                parties.source().waiter().until(() -> parties.source().cluster().read(exceeded), List::isEmpty);
+        // Storing the same limit again writes nothing, and each daemon responds with the topics that its broker
+        // rejects.
+        List<String> closed = source.waiter()
+                .until(
+                        () -> source.put(ids, limit, Quorum.ALL).stream()
+                                .flatMap(outcome -> outcome.details().keySet().stream())
+                                .distinct()
+                                .toList(),
+                        List::isEmpty);
         if (!closed.isEmpty()) {
             throw new FailedException(
                     "it still rejects writes to " + Texts.some(closed)
