@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ClaimsIT {
     /** {@link ScenarioTest} shows that these contain each known cause of a false claim. They are ordered by layout. */
     static final String SEEDS =
-            "15398,18760,92480,50334,320536070,608727818,423381,172155,259587,61104,54,52525,22258,51604,11103,91895,87925";
+            "18760,92480,50334,320536070,608727818,423381,172155,259587,61104,54,52525,22258,51604,11103,91895,15398,87925";
 
     /** The same for {@link AdminScenarioTest}. */
     static final String ADMIN_SEEDS =
