@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
@@ -23,7 +24,7 @@ final class MarkPolicy {
     private static final Logger LOG = LoggerFactory.getLogger(MarkPolicy.class);
 
     /** The last heartbeat of a removed node remains. Generous, because it compares the clocks of two hosts. */
-    private static final Duration GONE_AFTER = Duration.ofHours(1);
+    private static final Duration GONE_AFTER = LongTimers.of(Duration.ofHours(1));
 
     private record Selection(boolean stateLogs, TopicPatterns topics, TopicNames names) {}
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
 import io.kmirrord.daemon.replication.CopyAge;
@@ -48,7 +49,8 @@ final class PartitionActor {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionActor.class);
     private static final long PROGRESS_EVERY_MS = 1_000;
     /** While the copy stays level, whose time is noted every 15 to 20 minutes. */
-    private static final long LEVEL_EVERY_MS = 300_000;
+    private static final long LEVEL_EVERY_MS =
+            LongTimers.of(Duration.ofMinutes(5)).toMillis();
 
     private static final Duration GAP_POLL = Duration.ofMillis(300);
 

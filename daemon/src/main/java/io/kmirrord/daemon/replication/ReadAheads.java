@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.shard.EventQueue;
@@ -33,9 +34,10 @@ final class ReadAheads implements AutoCloseable {
     private static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
 
     /** After anything unexpected. */
-    private static final long PAUSE_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long PAUSE_NANOS = LongTimers.of(Duration.ofMinutes(5)).toNanos();
     /** The line is measured anew that often, by ordinary fetches, which have it for themselves meanwhile. */
-    private static final long RENEWED_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long RENEWED_NANOS =
+            LongTimers.of(Duration.ofMinutes(5)).toNanos();
 
     private static final long RENEWAL_NANOS = Duration.ofSeconds(2).toNanos();
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,7 @@ public final class TieredSupport {
     public static final String CAPABILITY = "TieredStorage";
 
     /** The last heartbeat of a removed node remains. Generous, because it compares the clocks of two hosts. */
-    private static final Duration GONE_AFTER = Duration.ofHours(1);
+    private static final Duration GONE_AFTER = LongTimers.of(Duration.ofHours(1));
 
     private TieredSupport() {}
 

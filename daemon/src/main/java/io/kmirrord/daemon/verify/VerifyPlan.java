@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.verify;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.partition.MirrorPartition;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
@@ -14,6 +15,7 @@ import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides what is to be compared by now. Pure. */
 final class VerifyPlan {
     /** Until a pass that left something out is repeated, where passes begin by themselves. */
-    private static final long REPEAT_MS = 3_600_000;
+    private static final long REPEAT_MS = LongTimers.of(Duration.ofHours(1)).toMillis();
 
     private static final Comparator<Due> ORDER = Comparator.comparing(
                     (Due due) -> !due.pass().problem().isEmpty())

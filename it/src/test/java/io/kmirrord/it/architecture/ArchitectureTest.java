@@ -61,6 +61,7 @@ final class ArchitectureTest {
                     "io.kmirrord.bridge.client..",
                     "io.kmirrord.bridge.files..",
                     "io.kmirrord.bridge.rpo..",
+                    "io.kmirrord.bridge.timers..",
                     "io.kmirrord.bridge.hold..")
             .and()
             .haveSimpleNameNotEndingWith("Test")

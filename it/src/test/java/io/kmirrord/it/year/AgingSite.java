@@ -3,6 +3,7 @@ package io.kmirrord.it.year;
 
 import static io.kmirrord.it.fixture.AdminAnswers.answer;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
@@ -40,6 +41,10 @@ import org.apache.kafka.common.config.ConfigResource;
 /** A secured cluster of one broker and its daemon, whose long timers take seconds. Users have the security guide's permissions. Not thread-safe. */
 final class AgingSite {
     static final int HISTORY = 10;
+    /** For brokers and daemons. */
+    static final List<String> JVM_OPTIONS = Stream.concat(
+                    Sample.JVM_OPTIONS.stream(), Stream.of("-D" + LongTimers.PROPERTY + "=120000"))
+            .toList();
     /** An hour disables the cleanup, which must fail the year. */
     private static final String CLEANUP_DELAY_MS = Boolean.getBoolean("year.leak") ? "3600000" : "4000";
 
@@ -75,7 +80,7 @@ final class AgingSite {
                 Map.of("disk.floor.bytes", "0", "cleanup.delay.ms", CLEANUP_DELAY_MS));
         KafkaClusterBuilder builder = bridges.installIn(security.addTo(KafkaCluster.builder()));
         BROKER_TIMERS.forEach(builder::property);
-        Sample.JVM_OPTIONS.forEach(builder::jvmOption);
+        JVM_OPTIONS.forEach(builder::jvmOption);
         cluster = clusters.start(name, builder);
         security.admit(cluster, List.of(DAEMON, OPERATOR), AclCommands.resource("destination-rights.txt"));
         admin = clusters.manage(cluster.admin());

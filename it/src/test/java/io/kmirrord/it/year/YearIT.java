@@ -37,6 +37,7 @@ final class YearIT {
     private static final Duration FULL_LENGTH = Duration.ofHours(2);
 
     private static final Duration MOST_LOSS = Duration.ofSeconds(5);
+    private static final Duration MONTH = LENGTH.dividedBy(24);
     private static final int TOPICS_PER_MINUTE = 10;
     private static final int TOPICS_PER_MONTH = 20;
     private static final int LEAKED_TOPICS = 30;
@@ -64,7 +65,7 @@ final class YearIT {
     @BeforeAll
     static void start() throws IOException {
         String options = System.getProperty(DaemonProcess.JVM_OPTIONS, "");
-        System.setProperty(DaemonProcess.JVM_OPTIONS, (options + " " + String.join(" ", Sample.JVM_OPTIONS)).trim());
+        System.setProperty(DaemonProcess.JVM_OPTIONS, (options + " " + String.join(" ", AgingSite.JVM_OPTIONS)).trim());
         try {
             List<AgingSite> sites = CLUSTERS.both(
                     () -> new AgingSite(CLUSTERS, "west"),
@@ -85,11 +86,15 @@ final class YearIT {
         SteadyLoad.createTopics(west);
         load.startOn(west);
         run(
-                "east create west --source west --topics orders-.*"
+                "east create west --source west --topics orders-.* --set verify.interval=2m"
                         + " --set groups.sync.interval.ms=2000 --set configs.sync.interval.ms=5000 --set source.shrink.delay.ms=5000 --set retry.max.backoff.ms=5000");
         run("east start west");
         for (int month = 1; month <= EARLY_MONTHS + 1 || elapsed().compareTo(LENGTH) < 0; month++) {
             playMonth(month);
+            // Timers must also fire in ordinary replication, which the next drill or switchover would restart.
+            while (elapsed().compareTo(MONTH.multipliedBy(month)) < 0) {
+                load.awaitProgress();
+            }
         }
         Sample leaking = sampleWithLeaks();
         double ratio = (double) disaster() / drillsMs.get(0);
@@ -172,7 +177,7 @@ final class YearIT {
             load.startOn(west);
         }
         // A slow machine plays fewer months, but not fewer topics.
-        int due = (int) elapsed().toMinutes() * TOPICS_PER_MINUTE - topics;
+        int due = (int) elapsed().plus(MONTH).toMinutes() * TOPICS_PER_MINUTE - topics;
         ShortLivedTopics shortLived = switched.and(createTopics(Math.max(TOPICS_PER_MONTH, due)));
         run("east verify west");
         if (!drillsMs.isEmpty()) {

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
+import io.kmirrord.bridge.timers.LongTimers;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Topics that could not be created, with the time of the next attempt. Confined to one thread; time is an argument. */
 final class CreationRetries {
     private static final long FIRST_MS = 15_000;
-    private static final long MOST_MS = 600_000;
+    private static final long MOST_MS = LongTimers.of(Duration.ofMinutes(10)).toMillis();
     private static final int MOST_DOUBLINGS = 10;
 
     private record Attempt(int number, String problem, long againMs) {}

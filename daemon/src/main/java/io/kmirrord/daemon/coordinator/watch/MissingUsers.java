@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.watch;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
@@ -11,6 +12,7 @@ import io.kmirrord.statemachine.settings.ExcludedUsers;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,8 @@ public final class MissingUsers implements PeriodicCheck.Work<Optional<ExcludedU
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingUsers.class);
     /** The permission is optional, and each denied request is a line in a broker's authorizer log. */
-    private static final long REJECTED_PAUSE_MS = 3_600_000;
+    private static final long REJECTED_PAUSE_MS =
+            LongTimers.of(Duration.ofHours(1)).toMillis();
 
     private final MirrorCalls calls;
     private long retryAtMs;

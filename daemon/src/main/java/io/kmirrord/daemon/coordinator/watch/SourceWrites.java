@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.watch;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
@@ -45,7 +46,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
     /** Records this much younger than the stop count: clocks differ. */
     private static final Duration MARGIN = Duration.ofMinutes(1);
     /** The source is not checked for ever. */
-    private static final Duration WATCHED = Duration.ofDays(30);
+    private static final Duration WATCHED = LongTimers.of(Duration.ofDays(30));
 
     /**
      * Stopped topics.

@@ -3,11 +3,13 @@ package io.kmirrord.daemon.sync.configs;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,7 +31,8 @@ final class ConfigWrites {
     /** Topics that are recorded and changed together. */
     private static final int AT_ONCE = 200;
     /** After which a value that was refused is tried again: the brokers may have another release by then. */
-    private static final long REFUSED_AGAIN_MS = 600_000;
+    private static final long REFUSED_AGAIN_MS =
+            LongTimers.of(Duration.ofMinutes(10)).toMillis();
 
     private final MirrorState state;
     private final ClusterConfigs destination;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +28,8 @@ final class ListingEvidence {
     /** The multiplier of {@link String#hashCode}, which assigns groups to partitions. */
     private static final int RADIX = 31;
     /** Brokers log each denied request, so a denied description of the topic is not repeated in every round. */
-    private static final long DENIAL_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long DENIAL_NANOS =
+            LongTimers.of(Duration.ofMinutes(5)).toNanos();
 
     private volatile long describeAgainNanos = System.nanoTime();
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.Printable;
@@ -29,7 +30,7 @@ final class OffsetOrigins {
 
     private static final int ENTRY_BYTES = 108;
     /** Consumers without group membership commit continuously, so records that only renew digests are rationed. */
-    private static final long RENEWAL_MS = Duration.ofMinutes(5).toMillis();
+    private static final long RENEWAL_MS = LongTimers.of(Duration.ofMinutes(5)).toMillis();
 
     private static final int RENEWALS_IN_A_BURST = 10;
 

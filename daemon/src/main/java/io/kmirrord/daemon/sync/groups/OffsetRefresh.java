@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.groups;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import io.kmirrord.statemachine.StateName;
@@ -33,7 +34,7 @@ final class OffsetRefresh {
     /** Of the time for which offsets are kept. */
     private static final int PART = 20;
     /** Soon after a change of the mirror's coordinator, which does not know when the last refresh was; not while brokers roll. */
-    private static final Duration FIRST = Duration.ofMinutes(10);
+    private static final Duration FIRST = LongTimers.of(Duration.ofMinutes(10));
 
     /** After a refresh that failed. */
     private static final Duration AGAIN = Duration.ofSeconds(30);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import io.kmirrord.bridge.timers.LongTimers;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForgottenBatches {
     /** Far above the 2 minutes for which producers retry by default. */
-    static final long KEEP_MS = TimeUnit.HOURS.toMillis(1);
+    static final long KEEP_MS = LongTimers.of(Duration.ofHours(1)).toMillis();
 
     private static final long SWEEP_MS = TimeUnit.MINUTES.toMillis(1);
 
