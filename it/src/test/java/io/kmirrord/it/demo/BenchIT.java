@@ -37,6 +37,9 @@ final class BenchIT {
         "outage, '2.5 MB/s, 15 s outage, warm'",
         "small-batches, '50 partitions, warm'",
         "replicas, '1 KB random, 6 partitions, warm'",
+        "steady, 'steady load, warm'",
+        "failover, '24 partitions, warm'",
+        "large-failover, '500 partitions, warm'",
         "idle-bridge, 'with the agent, warm'",
         "rpo, 'batches of 1 KB, warm'",
         "busy-partitions, 'daemon start, 2,500 partitions, warm'"

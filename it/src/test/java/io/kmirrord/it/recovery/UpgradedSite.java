@@ -3,13 +3,13 @@ package io.kmirrord.it.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.it.fixture.Release;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.Bridges;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.ProfileFiles;
+import io.kmirrord.testkit.mirror.Release;
 import io.kmirrord.testkit.process.FreePorts;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.Poll;

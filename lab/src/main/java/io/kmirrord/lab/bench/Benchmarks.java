@@ -14,6 +14,7 @@ final class Benchmarks {
         all.add(new Throughput(Throughput.ALL, false));
         all.add(new Replicas());
         all.add(new SmallBatches());
+        all.add(new SteadyCost());
         all.add(new EndToEnd(EndToEnd.NETWORKS));
         all.add(new CatchUp());
         all.add(new OutageRecovery(OutageRecovery.MEGABYTES_PER_SECOND, OutageRecovery.OUTAGE_SECONDS));
@@ -21,6 +22,8 @@ final class Benchmarks {
         all.add(new SwitchoverPause());
         all.add(new CommandLatency());
         all.add(new BusyPartitions());
+        all.add(FailoverTime.SMALL);
+        all.add(FailoverTime.LARGE);
         all.add(new FailbackTime());
         all.add(new FailbackBytes());
         all.add(new RpoCost());

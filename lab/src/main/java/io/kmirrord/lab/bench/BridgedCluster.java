@@ -7,7 +7,8 @@ import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.mirror.Bridges;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Daemons;
-import io.kmirrord.testkit.process.JavaCommand;
+import io.kmirrord.testkit.mirror.Release;
+import io.kmirrord.testkit.mirror.SocketDir;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -21,13 +22,17 @@ record BridgedCluster(KafkaCluster cluster, Daemons daemons) {
 
     /** Starts the brokers, but not yet the daemons. */
     static BridgedCluster start(KafkaClusterBuilder brokers, List<String> daemonJvmOptions, Path dir, Cleanup cleanup) {
-        Bridges bridges = Bridges.ofThisBuild(dir);
+        return start(Release.present(), brokers, daemonJvmOptions, dir, cleanup);
+    }
+
+    static BridgedCluster start(
+            Release release, KafkaClusterBuilder brokers, List<String> daemonJvmOptions, Path dir, Cleanup cleanup) {
+        Bridges bridges = new Bridges(release.bridge(), SocketDir.create(dir), Map.of());
         cleanup.folder(bridges.socketDir());
         KafkaCluster cluster = bridges.installIn(brokers).start();
         System.setProperty(DaemonProcess.JVM_OPTIONS, String.join(" ", daemonJvmOptions));
         try {
-            Daemons daemons =
-                    new Daemons(cluster, bridges, dir.resolve("daemons"), JavaCommand.ownClassPath(), Map.of());
+            Daemons daemons = new Daemons(cluster, bridges, dir.resolve("daemons"), release.classPath(), Map.of());
             cleanup.process(daemons);
             return new BridgedCluster(cluster, daemons);
         } finally {

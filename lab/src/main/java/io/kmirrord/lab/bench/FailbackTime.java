@@ -3,12 +3,10 @@ package io.kmirrord.lab.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.management.UnixOperatingSystemMXBean;
 import io.kmirrord.lab.bench.ClusterPair.Side;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,17 +17,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Times the failover of many partitions, and their failback, which salvages and truncates a tail of every partition. Both clusters have
@@ -40,12 +31,9 @@ final class FailbackTime implements Benchmark {
     private static final String FAILOVER = "failover, s";
     private static final String FAILBACK = "failback, s";
     private static final int PARTITIONS_PER_TOPIC = 10;
-    private static final int TOPICS_PER_REQUEST = 50;
     private static final int TAIL_RECORDS = 3;
     /** A round adds the stop's mark and a record that is written after the failover. */
     private static final int OFFSETS_PER_ROUND = 2;
-    /** Files and memory maps of a broker apart from those of the measured partitions. */
-    private static final int RESERVE = 3_000;
 
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final String WEST = "west";
@@ -75,36 +63,11 @@ final class FailbackTime implements Benchmark {
 
     @Override
     public void measure(Run run) {
-        List<String> topics = IntStream.range(0, run.scaled(PARTITIONS / PARTITIONS_PER_TOPIC))
-                .mapToObj(topic -> "wide-" + topic)
-                .toList();
-        List<TopicPartition> partitions = topics.stream()
-                .flatMap(topic ->
-                        IntStream.range(0, PARTITIONS_PER_TOPIC).mapToObj(index -> new TopicPartition(topic, index)))
-                .toList();
         try {
-            requireLimits(partitions.size());
-            new Trial(run, new ClusterPair(run, run.folder()), topics, partitions).measure();
+            WideTopics topics = WideTopics.of(run.scaled(PARTITIONS / PARTITIONS_PER_TOPIC), PARTITIONS_PER_TOPIC);
+            new Trial(run, new ClusterPair(run, run.folder()), topics, topics.partitions()).measure();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** A broker keeps each partition's segment open, and maps its two indexes. It inherits the limits of this process. */
-    private static void requireLimits(int partitions) throws IOException {
-        long files =
-                ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getMaxFileDescriptorCount();
-        if (files < partitions + RESERVE) {
-            throw new IllegalStateException(partitions + " partitions need " + (partitions + RESERVE)
-                    + " open files, but the limit is " + files + ". Raise it with `ulimit -n`, then retry.");
-        }
-        long maps = Long.parseLong(
-                Files.readAllLines(Path.of("/proc/sys/vm/max_map_count")).get(0));
-        long needed = 2L * partitions + RESERVE;
-        if (maps < needed) {
-            throw new IllegalStateException(
-                    partitions + " partitions need " + needed + " memory maps, but the limit is " + maps
-                            + ". Run `sysctl vm.max_map_count=" + needed + "`, then retry.");
         }
     }
 
@@ -113,7 +76,7 @@ final class FailbackTime implements Benchmark {
         return 1 + (long) OFFSETS_PER_ROUND * round;
     }
 
-    private record Trial(Run run, ClusterPair pair, List<String> topics, List<TopicPartition> partitions) {
+    private record Trial(Run run, ClusterPair pair, WideTopics topics, List<TopicPartition> partitions) {
         private void measure() throws IOException {
             run.note("starting two clusters and creating " + partitions.size() + " partitions");
             Side west = pair.start(WEST, brokers -> brokers.heapMb(2_048));
@@ -130,7 +93,7 @@ final class FailbackTime implements Benchmark {
         /** Leaves {@code lost} as the destination of {@code active}, which is the state that the next round needs. */
         private void failOverAndBack(Side lost, Side active, int round) throws IOException {
             pair.change(active, "pause " + lost.name() + " --topics wide-.*");
-            write(lost, "tail of round " + round, TAIL_RECORDS);
+            topics.write(lost.cluster(), "tail of round " + round, TAIL_RECORDS);
 
             // A clean shutdown moves every recovery point to the log end, so each truncation has to lower one.
             run.note("stopping the source");
@@ -141,15 +104,15 @@ final class FailbackTime implements Benchmark {
             }
             double failover = seconds(() -> pair.change(active, "failover " + lost.name() + " --yes"));
             broker.launch();
-            write(active, kindAt(commonEnd(round + 1) - 1), 1);
+            topics.write(active.cluster(), kindAt(commonEnd(round + 1) - 1), 1);
             broker.awaitReady(PATIENCE);
-            awaitEnds(lost, commonEnd(round) + TAIL_RECORDS);
+            topics.awaitEnds(lost.admin(), commonEnd(round) + TAIL_RECORDS);
             ClusterPair.startDaemon(lost);
 
             long loss = (long) TAIL_RECORDS * partitions.size();
             double failback = seconds(() -> {
                 pair.change(active, "failback " + lost.name() + " --yes --confirm-loss " + loss);
-                awaitEnds(lost, commonEnd(round + 1));
+                topics.awaitEnds(lost.admin(), commonEnd(round + 1));
             });
             run.note("checking the records and the salvages");
             requireRecords(lost, round);
@@ -161,17 +124,11 @@ final class FailbackTime implements Benchmark {
 
         /** Leaves each partition with one mirrored record, and times the commands that read this mirror. */
         private void mirror(Side west, Side east) {
-            for (int from = 0; from < topics.size(); from += TOPICS_PER_REQUEST) {
-                List<NewTopic> some = topics.subList(from, Math.min(topics.size(), from + TOPICS_PER_REQUEST)).stream()
-                        .map(topic -> new NewTopic(topic, PARTITIONS_PER_TOPIC, (short) 1))
-                        .toList();
-                Topics.result(west.admin().createTopics(some).all());
-            }
-            awaitEnds(west, 0);
-            write(west, kindAt(0), 1);
+            topics.create(west.admin());
+            topics.write(west.cluster(), kindAt(0), 1);
             pair.change(east, "create west --source west --set replication.factor=1");
             pair.change(east, "start west --topics wide-.*");
-            awaitEnds(east, 1);
+            topics.awaitEnds(east.admin(), 1);
             run.attempt(
                     "list and describe",
                     () -> CommandLatency.timeReads(
@@ -186,46 +143,6 @@ final class FailbackTime implements Benchmark {
 
         private static String kindAt(long offset) {
             return "kept at offset " + offset;
-        }
-
-        private static String value(String kind, TopicPartition partition, int index) {
-            return "<" + kind + " " + index + " of " + partition + ">";
-        }
-
-        private void write(Side side, String kind, int records) {
-            Map<String, Object> settings = Map.of(
-                    "bootstrap.servers", side.cluster().bootstrapServers(),
-                    "batch.size", 512,
-                    "linger.ms", 1_000,
-                    "request.timeout.ms", 120_000,
-                    "delivery.timeout.ms", (int) PATIENCE.toMillis());
-            try (KafkaProducer<String, String> producer =
-                    new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-                Writes.all(
-                        producer,
-                        partitions.stream()
-                                .flatMap(partition -> IntStream.range(0, records)
-                                        .mapToObj(index -> new ProducerRecord<String, String>(
-                                                partition.topic(),
-                                                partition.partition(),
-                                                null,
-                                                value(kind, partition, index)))));
-            }
-        }
-
-        private void awaitEnds(Side side, long end) {
-            Map<TopicPartition, OffsetSpec> latest = partitions.stream()
-                    .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
-            Topics.await(
-                    "every partition of " + side.name() + " ends at offset " + end,
-                    () -> side.admin()
-                            .listOffsets(latest)
-                            .all()
-                            .toCompletionStage()
-                            .handle((offsets, unavailable) -> unavailable == null
-                                    && offsets.values().stream().allMatch(offset -> offset.offset() == end))
-                            .toCompletableFuture()
-                            .join());
         }
 
         /** Requires that the tails were replaced by what the active cluster has. */
@@ -250,7 +167,7 @@ final class FailbackTime implements Benchmark {
             }
             for (ConsumerRecord<String, String> record : read) {
                 TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-                String expected = value(kindAt(record.offset()), partition, 0);
+                String expected = WideTopics.value(kindAt(record.offset()), partition, 0);
                 if (!record.value().equals(expected)) {
                     throw new IllegalStateException("after the failback, offset " + record.offset() + " of " + partition
                             + " holds " + record.value() + " instead of " + expected);
@@ -278,7 +195,7 @@ final class FailbackTime implements Benchmark {
             for (Map.Entry<TopicPartition, Path> file : files.entrySet()) {
                 String content = Files.readString(file.getValue(), StandardCharsets.ISO_8859_1);
                 for (int index = 0; index < TAIL_RECORDS; index++) {
-                    String record = value("tail of round " + round, file.getKey(), index);
+                    String record = WideTopics.value("tail of round " + round, file.getKey(), index);
                     if (!content.contains(record)) {
                         throw new IllegalStateException("the salvage " + file.getValue() + " lacks " + record);
                     }

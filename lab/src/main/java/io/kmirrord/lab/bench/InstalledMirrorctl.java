@@ -39,6 +39,10 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
 
     /** Installs the classes of this JVM in a directory, without a class archive. */
     public static InstalledMirrorctl copyTo(Path home, String bootstrapServers) {
+        return copyTo(home, bootstrapServers, JavaCommand.ownClassPath());
+    }
+
+    static InstalledMirrorctl copyTo(Path home, String bootstrapServers, List<Path> entries) {
         try {
             Path lib = Files.createDirectories(home.resolve("lib"));
             Files.copy(
@@ -48,7 +52,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
             Files.copy(
                     deploy().resolve("mirrorctl.classlist"),
                     Files.createDirectories(home.resolve("archive")).resolve("mirrorctl.classlist"));
-            List<Path> entries = JavaCommand.ownClassPath();
+
             for (int i = 0; i < entries.size(); i++) {
                 // Numbered, because the launcher sorts the jars by name.
                 install(entries.get(i), lib.resolve("%03d.jar".formatted(i)));
@@ -91,6 +95,13 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
     /** Runs a command and returns its duration. Throws unless it exits with that code. */
     double seconds(int exitCode, String... arguments) {
         return seconds(launcher(arguments), Map.of(), LIMIT, exitCode);
+    }
+
+    /** Runs a command with a longer {@code --timeout} and returns its duration. Throws unless it exits with 0. */
+    double seconds(Duration timeout, String... arguments) {
+        List<String> command = launcher(arguments);
+        command.add("--timeout=" + timeout.toSeconds() + "s");
+        return seconds(command, Map.of(), timeout.plus(LIMIT), 0);
     }
 
     private List<String> launcher(String... arguments) {

@@ -40,9 +40,18 @@ final class MirrorMaker implements Copier {
     private final Testbed testbed;
     private final Topics destination;
     private final boolean tuned;
+    private final Map<String, String> settings;
+    private final List<String> jvmOptions;
     private Optional<SupervisedProcess> process = Optional.empty();
 
     MirrorMaker(Testbed testbed, boolean tuned) {
+        this(testbed, tuned, Map.of(), JavaCommand.BOTH_COMPILERS);
+    }
+
+    /** @param settings override all others */
+    MirrorMaker(Testbed testbed, boolean tuned, Map<String, String> settings, List<String> jvmOptions) {
+        this.settings = settings;
+        this.jvmOptions = jvmOptions;
         this.testbed = testbed;
         this.destination = testbed.destinationTopics();
         this.tuned = tuned;
@@ -68,7 +77,7 @@ final class MirrorMaker implements Copier {
             process = Optional.of(SupervisedProcess.start(
                     new JavaCommand("mirror-maker", MAIN_CLASS, KafkaClassPath.mirrorMaker(VERSION))
                             .heapMb(HEAP_MB)
-                            .jvmOptions(JavaCommand.BOTH_COMPILERS)
+                            .jvmOptions(jvmOptions)
                             .arguments(List.of(file.toString()))
                             .build(dir, dir.resolve(alias() + ".log"))));
         } catch (IOException e) {
@@ -95,7 +104,8 @@ final class MirrorMaker implements Copier {
                 offset.storage.replication.factor=1
                 status.storage.replication.factor=1
                 """.formatted(testbed.destination().bootstrapServers(), topic);
-        return (text + lines("SOURCE.", testbed.far()) + (tuned ? lines("", TUNED) : "")).replace("SOURCE", alias());
+        return (text + lines("SOURCE.", testbed.far()) + (tuned ? lines("", TUNED) : "") + lines("", settings))
+                .replace("SOURCE", alias());
     }
 
     private static String lines(String prefix, Map<String, String> settings) {
@@ -115,19 +125,25 @@ final class MirrorMaker implements Copier {
 
     @Override
     public void remove(Topic topic) {
-        running().close();
+        stop();
         destination.delete(name -> name.contains(alias() + "."));
     }
 
-    private String nameOfCopy(Topic topic) {
+    void stop() {
+        running().close();
+    }
+
+    String nameOfCopy(Topic topic) {
         return alias() + "." + topic.name();
     }
 
     @Override
     public Map<String, Long> processes() {
-        Map<String, Long> pids = new HashMap<>(Map.of(
-                SOURCE, testbed.source().node(Testbed.LEADER).pid(),
-                DESTINATION, testbed.destination().brokers().get(0).pid()));
+        Map<String, Long> pids = new HashMap<>(
+                Map.of(SOURCE, testbed.source().node(Testbed.LEADER).pid()));
+        testbed.destination()
+                .brokers()
+                .forEach(broker -> pids.put(Copier.numbered(DESTINATION, broker.id()), broker.pid()));
         process.filter(SupervisedProcess::isAlive).ifPresent(started -> pids.put(COPIER, started.pid()));
         return pids;
     }

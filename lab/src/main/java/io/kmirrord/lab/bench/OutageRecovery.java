@@ -62,7 +62,8 @@ record OutageRecovery(int megabytesPerSecond, int outageSeconds) implements Benc
         Duration outage = Duration.ofSeconds(run.scaled(outageSeconds));
         Path folder = run.folder();
         SteadySource.requireSpace(folder.toFile(), outage.toSeconds() * recordsPerSecond * SteadySource.RECORD_BYTES);
-        Testbed testbed = Testbed.start(Network.RELAYED, 1, SteadySource.BROKER_PROPERTIES, folder, run.cleanup());
+        Testbed testbed =
+                Testbed.start(Network.RELAYED, 1, Jvms.SMALL, SteadySource.BROKER_PROPERTIES, folder, run.cleanup());
         Topic other = testbed.destinationTopics().create("other", 4, List.of(1));
         PacedProducer local = new PacedProducer(testbed.destination().client(), Map.of("linger.ms", 0), other, 1_000);
         run.cleanup().process(local);

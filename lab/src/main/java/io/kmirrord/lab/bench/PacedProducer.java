@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,6 +26,7 @@ final class PacedProducer implements AutoCloseable {
     private final Topic topic;
     private final int recordBytes;
     private final Timings acknowledged = new Timings();
+    private boolean sticky;
     private volatile boolean closed;
 
     /** @param settings those that differ from the defaults */
@@ -34,6 +36,12 @@ final class PacedProducer implements AutoCloseable {
         producer = new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
         this.topic = topic;
         this.recordBytes = recordBytes;
+    }
+
+    /** Leaves the choice of partitions to Kafka, which fills batches, and makes half of each value incompressible. Returns this. */
+    PacedProducer likeAnApplication() {
+        sticky = true;
+        return this;
     }
 
     /** Returns the times from each send to its acknowledgement. */
@@ -79,9 +87,12 @@ final class PacedProducer implements AutoCloseable {
 
     private void send(int partition) {
         long sent = System.nanoTime();
-        byte[] value = ByteBuffer.allocate(recordBytes).putLong(sent).array();
-        Future<RecordMetadata> unused =
-                producer.send(new ProducerRecord<>(topic.name(), partition, null, value), (done, error) -> {
+        ByteBuffer value = ByteBuffer.allocate(recordBytes).putLong(sent);
+        while (sticky && value.position() < recordBytes / 2) {
+            value.putLong(ThreadLocalRandom.current().nextLong());
+        }
+        Future<RecordMetadata> unused = producer.send(
+                new ProducerRecord<>(topic.name(), sticky ? null : partition, null, value.array()), (done, error) -> {
                     if (error == null) {
                         acknowledged.add(System.nanoTime() - sent);
                     } else {

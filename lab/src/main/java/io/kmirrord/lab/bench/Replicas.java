@@ -2,7 +2,9 @@
 package io.kmirrord.lab.bench;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Compares a catch-up into three replicas with a reassignment to three new replicas. Stateless. */
 final class Replicas implements Benchmark {
@@ -11,7 +13,7 @@ final class Replicas implements Benchmark {
     /** Two leaders for each destination broker. */
     private static final int PARTITIONS = 6;
 
-    private static final int WARM_UPS = 2;
+    private static final Duration WARM_UP = Duration.ofMinutes(15);
 
     @Override
     public String name() {
@@ -20,7 +22,7 @@ final class Replicas implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(6);
+        return Duration.ofMinutes(36);
     }
 
     @Override
@@ -35,17 +37,23 @@ final class Replicas implements Benchmark {
                     .value("reassignment" + unit, follower, rate ? 0 : 2)
                     .ratio(rate ? "throughput ratio" : "CPU ratio", mirror, follower);
         }
-        return table.toString();
+        return table.value(Speed.quantity(Kmirrord.NAME, CpuTime.COMPILATION), 0)
+                .value(Speed.quantity(Follower.NAME, CpuTime.COMPILATION), 0)
+                .toString();
     }
 
     @Override
     public void measure(Run run) {
-        Testbed testbed = Testbed.start(Network.NEAR, REPLICAS, run.folder(), run.cleanup());
+        Testbed testbed = Testbed.start(Network.NEAR, REPLICAS, Jvms.packaged(), Map.of(), run.folder(), run.cleanup());
         List<Copier> copiers = List.of(Kmirrord.create(testbed, Network.NEAR), new Follower(testbed));
         Topic topic = testbed.fill("replicated", Data.RANDOM, PARTITIONS, run.topicBytes() / REPLICAS);
         round(run, testbed, copiers, topic, 0);
-        for (int count = 0; count < run.scaled(WARM_UPS); count++) {
-            copiers.forEach(copier -> run.attempt("warm-up", () -> testbed.catchUp(copier, Network.NEAR, topic)));
+        for (Copier copier : copiers) {
+            CpuTime.warmUp(
+                    run,
+                    copier.name(),
+                    WARM_UP,
+                    () -> CpuTime.of(copier.processes().values(), () -> testbed.catchUp(copier, Network.NEAR, topic)));
         }
         for (int round = 1; round <= run.rounds(4) && (round == 1 || run.hasTime()); round++) {
             round(run, testbed, copiers, topic, round);
@@ -56,8 +64,13 @@ final class Replicas implements Benchmark {
         String row = new Case(Data.RANDOM, PARTITIONS, Network.NEAR).topic();
         for (Copier copier : Run.inTurn(copiers, round)) {
             run.attempt(copier.name() + ", round " + round, () -> {
-                Speed speed = testbed.catchUp(copier, Network.NEAR, topic);
-                run.record(row, speed.quantities(copier.name()), round, round > 0);
+                Map<String, Double> values = new LinkedHashMap<>();
+                CpuTime cpu = CpuTime.of(
+                        copier.processes().values(),
+                        () -> values.putAll(
+                                testbed.catchUp(copier, Network.NEAR, topic).quantities(copier.name())));
+                values.put(Speed.quantity(copier.name(), CpuTime.COMPILATION), cpu.compilerPercent());
+                run.record(row, values, round, round > 0);
             });
         }
     }

@@ -2,6 +2,8 @@
 package io.kmirrord.lab.bench;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +11,8 @@ import java.util.Map;
 /** Measures the CPU time per batch of a mirror and a follower that keep up with small batches over many partitions. Stateless. */
 final class SmallBatches implements Benchmark {
     private static final int PER_SECOND = 2_000;
-    private static final Duration ROUND = Duration.ofSeconds(4);
+    private static final Duration ROUND = Duration.ofSeconds(10);
+    private static final Duration WARM_UP = Duration.ofMinutes(10);
 
     /** A batch holds one record, and the producer does not wait for the follower, so that both topics receive the same stream. */
     private static final Map<String, Object> PRODUCER =
@@ -27,7 +30,7 @@ final class SmallBatches implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(5);
+        return Duration.ofMinutes(25);
     }
 
     @Override
@@ -39,12 +42,14 @@ final class SmallBatches implements Benchmark {
                         .value("follower's broker", FOLLOWER, 0)
                         .ratio("daemon and broker ÷ follower", MIRROR, FOLLOWER)
                         .value("source broker, mirrored", Speed.quantity(Kmirrord.NAME, Copier.SOURCE), 0)
-                        .value("source broker, followed", Speed.quantity(Follower.NAME, Copier.SOURCE), 0);
+                        .value("source broker, followed", Speed.quantity(Follower.NAME, Copier.SOURCE), 0)
+                        .value(Speed.quantity(Kmirrord.NAME, CpuTime.COMPILATION), 0)
+                        .value(Speed.quantity(Follower.NAME, CpuTime.COMPILATION), 0);
     }
 
     @Override
     public void measure(Run run) {
-        Testbed testbed = Testbed.start(Network.NEAR, 1, run.folder(), run.cleanup());
+        Testbed testbed = Testbed.start(Network.NEAR, 1, Jvms.packaged(), Map.of(), run.folder(), run.cleanup());
         int partitions = run.scaled(1_000);
         Topics source = testbed.sourceTopics();
         Topic mirrored = source.create("mirrored", partitions, Testbed.LEADER);
@@ -58,10 +63,17 @@ final class SmallBatches implements Benchmark {
                 Side.of(run, testbed, mirror, mirrored), Side.of(run, testbed, new Follower(testbed), followed));
         for (int round = 0; round <= run.rounds(5) && (round <= 1 || run.hasTime()); round++) {
             if (round == 1) {
-                sides.forEach(side -> side.stream(run.scaled(Duration.ofSeconds(45))));
+                sides.forEach(side -> CpuTime.warmUp(
+                        run,
+                        side.copier().name(),
+                        WARM_UP,
+                        () -> CpuTime.of(side.compared(), () -> side.stream(run.scaled(ROUND)))));
             }
             for (Side side : Run.inTurn(sides, round)) {
-                run.record(partitions + " partitions", side.stream(run.scaled(ROUND)), round, round > 0);
+                Map<String, Double> values = new LinkedHashMap<>();
+                CpuTime cpu = CpuTime.of(side.compared(), () -> values.putAll(side.stream(run.scaled(ROUND))));
+                values.put(Speed.quantity(side.copier().name(), CpuTime.COMPILATION), cpu.compilerPercent());
+                run.record(partitions + " partitions", values, round, round > 0);
             }
         }
     }
@@ -72,6 +84,13 @@ final class SmallBatches implements Benchmark {
             PacedProducer producer = new PacedProducer(testbed.source().client(), PRODUCER, topic, 100);
             run.cleanup().process(producer);
             return new Side(testbed.sourceTopics(), copier, topic, producer);
+        }
+
+        /** Returns the pids in the ratio. */
+        Collection<Long> compared() {
+            Map<String, Long> processes = new HashMap<>(copier.processes());
+            processes.remove(Copier.SOURCE);
+            return processes.values();
         }
 
         /** Returns the CPU microseconds per batch until the copier has every batch. */

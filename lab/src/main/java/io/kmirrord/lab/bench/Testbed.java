@@ -50,11 +50,12 @@ record Testbed(
     private static final String LISTENER = "FAR";
 
     static Testbed start(Network network, int replicas, Path dir, Cleanup cleanup) {
-        return start(network, replicas, Map.of(), dir, cleanup);
+        return start(network, replicas, Jvms.SMALL, Map.of(), dir, cleanup);
     }
 
     /** @param properties for the brokers of both clusters */
-    static Testbed start(Network network, int replicas, Map<String, String> properties, Path dir, Cleanup cleanup) {
+    static Testbed start(
+            Network network, int replicas, Jvms jvms, Map<String, String> properties, Path dir, Cleanup cleanup) {
         var ports = FreePorts.pick(1 + replicas, new Random());
         var reachable = ports.get(0);
         Optional<FaultLink> relay = Optional.empty();
@@ -66,34 +67,33 @@ record Testbed(
             relay = Optional.of(link);
         }
         var far = new HashMap<>(Map.of("bootstrap.servers", "127.0.0.1:" + reachable));
-        var source = builder("source", dir, cleanup)
-                .brokers(1 + replicas)
-                .property("inter.broker.listener.name", LISTENER)
-                .property(
-                        "listener.security.protocol.map",
-                        "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT," + LISTENER
-                                + (network.tls() ? ":SSL" : ":PLAINTEXT"));
-        List<Integer> advertised =
-                Stream.concat(Stream.of(reachable), ports.stream().skip(1)).toList();
-        source.eachNode((node, options) -> {
-            var near = "PLAINTEXT://127.0.0.1:" + node.port();
-            var own = "," + LISTENER + "://127.0.0.1:";
-            String controller = node.role().isController() ? ",CONTROLLER://127.0.0.1:" + node.controllerPort() : "";
-            options.property("listeners", near + controller + own + ports.get(node.id() - 1));
-            options.property("advertised.listeners", near + own + advertised.get(node.id() - 1));
-        });
+        KafkaClusterBuilder source = builder("source", dir, cleanup).brokers(1 + replicas);
+        replicateOver(
+                source,
+                network,
+                ports,
+                Stream.concat(Stream.of(reachable), ports.stream().skip(1)).toList());
+        KafkaClusterBuilder brokers = builder("destination", dir, cleanup).brokers(replicas);
         if (network.tls()) {
             var authority = CertificateAuthority.create(dir.resolve("certificates"));
-            encrypt(source, authority);
+            Path keyStore = authority.issue("broker", "ip:127.0.0.1").keyStore();
+            encrypt(source, authority, keyStore);
+            if (replicas > 1) {
+                // Each byte of a mirror must be encrypted as often as each byte of the followers.
+                List<Integer> own = FreePorts.pick(replicas, new Random());
+                replicateOver(brokers, network, own, own);
+                encrypt(brokers, authority, keyStore);
+            }
             far.put("security.protocol", "SSL");
             far.put("ssl.truststore.type", "PEM");
             far.put("ssl.truststore.location", authority.trustPem().toString());
         }
-        KafkaClusterBuilder brokers = builder("destination", dir, cleanup).brokers(replicas);
+        jvms.brokers().forEach(source::jvmOption);
+        jvms.brokers().forEach(brokers::jvmOption);
         properties.forEach(source::property);
         properties.forEach(brokers::property);
         var runningSource = source.start();
-        BridgedCluster destination = BridgedCluster.start(brokers, JavaCommand.BOTH_COMPILERS, dir, cleanup);
+        BridgedCluster destination = BridgedCluster.start(brokers, jvms.daemons(), dir, cleanup);
         Topics sourceTopics = new Topics(runningSource);
         cleanup.process(sourceTopics);
         Topics destinationTopics = new Topics(destination.cluster());
@@ -106,6 +106,23 @@ record Testbed(
                 destination.daemons().start(),
                 far,
                 relay);
+    }
+
+    /** Adds the inter-broker listener; both lists have a port for each broker. */
+    private static void replicateOver(
+            KafkaClusterBuilder cluster, Network network, List<Integer> ports, List<Integer> advertised) {
+        cluster.property("inter.broker.listener.name", LISTENER)
+                .property(
+                        "listener.security.protocol.map",
+                        "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT," + LISTENER
+                                + (network.tls() ? ":SSL" : ":PLAINTEXT"));
+        cluster.eachNode((node, options) -> {
+            String near = "PLAINTEXT://127.0.0.1:" + node.port();
+            String own = "," + LISTENER + "://127.0.0.1:";
+            String controller = node.role().isController() ? ",CONTROLLER://127.0.0.1:" + node.controllerPort() : "";
+            options.property("listeners", near + controller + own + ports.get(node.id() - 1));
+            options.property("advertised.listeners", near + own + advertised.get(node.id() - 1));
+        });
     }
 
     /** Returns the ids of the source's other brokers. */
@@ -199,11 +216,9 @@ record Testbed(
         return builder;
     }
 
-    private static void encrypt(KafkaClusterBuilder source, CertificateAuthority authority) {
-        source.property("ssl.keystore.type", "PKCS12")
-                .property(
-                        "ssl.keystore.location",
-                        authority.issue("broker", "ip:127.0.0.1").keyStore().toString())
+    private static void encrypt(KafkaClusterBuilder cluster, CertificateAuthority authority, Path keyStore) {
+        cluster.property("ssl.keystore.type", "PKCS12")
+                .property("ssl.keystore.location", keyStore.toString())
                 .property("ssl.keystore.password", CertificateAuthority.PASSWORD)
                 .property("ssl.truststore.type", "PKCS12")
                 .property("ssl.truststore.location", authority.trustStore().toString())

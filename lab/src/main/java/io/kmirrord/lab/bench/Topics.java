@@ -18,6 +18,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -79,6 +80,16 @@ final class Topics implements AutoCloseable {
                                 .sum())
                 .toCompletableFuture()
                 .join();
+    }
+
+    /** Deletes all records of a topic. */
+    void clear(String name, int partitions) {
+        result(admin.deleteRecords(IntStream.range(0, partitions)
+                        .boxed()
+                        .collect(Collectors.toMap(
+                                partition -> new TopicPartition(name, partition),
+                                partition -> RecordsToDelete.beforeOffset(-1))))
+                .all());
     }
 
     /** Returns the size of the logs of a topic on these brokers together. */

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.lab.bench;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+/** The CPU time of some JVMs together, and the part of it that went to JIT compilation. Immutable. */
+record CpuTime(double seconds, double compilerSeconds) {
+    static final String COMPILATION = "JIT, %";
+    private static final double WARM_PERCENT = 5;
+
+    /** Returns what the processes spend while {@code work} runs. */
+    static CpuTime of(Collection<Long> pids, Runnable work) {
+        CpuTime before = total(pids);
+        work.run();
+        CpuTime after = total(pids);
+        return new CpuTime(after.seconds - before.seconds, after.compilerSeconds - before.compilerSeconds);
+    }
+
+    private static CpuTime total(Collection<Long> pids) {
+        return new CpuTime(
+                pids.stream().mapToDouble(Usage::cpuSeconds).sum(),
+                pids.stream().mapToDouble(Usage::compilerSeconds).sum());
+    }
+
+    double compilerPercent() {
+        return seconds == 0 ? 0 : 100 * compilerSeconds / seconds;
+    }
+
+    /** Repeats a contender's round until compilation takes less than 5% twice in a row, or until the scaled limit. Reports show the share that remained. */
+    static void warmUp(Run run, String contender, Duration limit, Supplier<CpuTime> round) {
+        long endNanos = System.nanoTime() + run.scaled(limit).toNanos();
+        int warmRounds = 0;
+        while (warmRounds < 2 && System.nanoTime() - endNanos < 0 && run.hasTime()) {
+            double percent = round.get().compilerPercent();
+            run.note(String.format(Locale.ROOT, "warming up %s: %.1f%% compilation", contender, percent));
+            warmRounds = percent < WARM_PERCENT ? warmRounds + 1 : 0;
+        }
+    }
+}

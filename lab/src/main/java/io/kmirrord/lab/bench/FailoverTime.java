@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.lab.bench;
+
+import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.mirror.Release;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.apache.kafka.clients.admin.Admin;
+
+/** Compares a failover with that of release 0.3.0, which neither flushes its stops nor confirms the result. Stateless. */
+record FailoverTime(String name, int topics, int partitionsPerTopic, int replicas, int rounds) implements Benchmark {
+    static final FailoverTime SMALL = new FailoverTime("failover", 1, 24, 3, 7);
+    /** With one replica, each partition is flushed before it opens. */
+    static final FailoverTime LARGE = new FailoverTime("large-failover", 1_000, 10, 1, 2);
+
+    private static final String BASELINE_COMMIT = "bea5797e4ae22e657451433a9d4ae91cbbdd154b";
+    private static final String BASELINE = "0.3.0, s";
+    private static final String PRESENT = "this build, s";
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    private record Destination(String column, Admin admin, InstalledMirrorctl mirrorctl) {}
+
+    @Override
+    public Duration budget() {
+        return Duration.ofMinutes(25);
+    }
+
+    @Override
+    public String report(Samples samples) {
+        return samples.table("size")
+                .value(PRESENT, 1)
+                .value(BASELINE, 1)
+                .ratio("ratio", PRESENT, BASELINE)
+                .target(row -> "≤ 1.1")
+                .toString();
+    }
+
+    @Override
+    public void measure(Run run) {
+        try {
+            compare(run, WideTopics.of(run.scaled(topics), partitionsPerTopic), Release.released(BASELINE_COMMIT));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while building 0.3.0", e);
+        }
+    }
+
+    private void compare(Run run, WideTopics wide, Release baseline) {
+        KafkaCluster source = Testbed.plainBuilder("source", run.folder(), run.cleanup())
+                .heapMb(2_048)
+                .start();
+        try (Admin admin = source.admin()) {
+            wide.create(admin);
+        }
+        List<Destination> destinations =
+                List.of(start(run, PRESENT, Release.present(), source), start(run, BASELINE, baseline, source));
+        String row =
+                String.format(Locale.ROOT, "%,d partitions", wide.partitions().size());
+        int written = 0;
+        for (int round = 0; round <= run.rounds(rounds) && run.hasTime(); round++) {
+            for (Destination destination : Run.inTurn(destinations, round)) {
+                InstalledMirrorctl mirrorctl = destination.mirrorctl();
+                double start = mirrorctl.seconds(PATIENCE, "start", "west", "--topics", "wide-.*");
+                run.note(String.format(Locale.ROOT, "start of %s = %.1f", destination.column(), start));
+                // Keeps the first sync out of the measurement.
+                mirrorctl.seconds(PATIENCE, "sync", "west");
+                // Every log has unflushed data when the failover starts.
+                wide.write(source, "round " + round, 1);
+                wide.awaitEnds(destination.admin(), ++written);
+                run.record(
+                        row,
+                        destination.column(),
+                        round,
+                        round > 0,
+                        mirrorctl.seconds(PATIENCE, "failover", "west", "--yes"));
+            }
+        }
+    }
+
+    private Destination start(Run run, String column, Release release, KafkaCluster source) {
+        Path dir = run.folder();
+        BridgedCluster started = BridgedCluster.start(
+                release,
+                Testbed.plainBuilder("destination", dir, run.cleanup())
+                        .brokers(replicas)
+                        .heapMb(2_048 / replicas),
+                List.of("-Xmx512m"),
+                dir,
+                run.cleanup());
+        Admin admin = started.cluster().admin();
+        run.cleanup().process(admin);
+        started.daemons().start();
+        InstalledMirrorctl mirrorctl = InstalledMirrorctl.copyTo(
+                dir.resolve("kmirrord"), started.cluster().bootstrapServers(), release.classPath());
+        mirrorctl.seconds(
+                PATIENCE,
+                "create",
+                "west",
+                "--source",
+                source.bootstrapServers(),
+                "--set",
+                "replication.factor=" + replicas);
+        return new Destination(column, admin, mirrorctl);
+    }
+}

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.lab.bench;
+
+import io.kmirrord.testkit.process.JavaCommand;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The JVM options of a testbed, which override those of the testkit. Immutable. */
+record Jvms(List<String> brokers, List<String> daemons) {
+    /** The testkit's small heaps and serial collector. */
+    static final Jvms SMALL = new Jvms(JavaCommand.BOTH_COMPILERS, JavaCommand.BOTH_COMPILERS);
+
+    /** The defaults of Kafka's start scripts. */
+    static final List<String> KAFKA = withoutTestOptions(Stream.of(
+            "-Xms1g",
+            "-Xmx1g",
+            "-XX:+UseG1GC",
+            "-XX:MaxGCPauseMillis=20",
+            "-XX:InitiatingHeapOccupancyPercent=35",
+            "-XX:+ExplicitGCInvokesConcurrent"));
+
+    /** Returns Kafka's options, and those of the daemon's package. */
+    static Jvms packaged() {
+        Path file = InstalledMirrorctl.deploy().resolve("etc/jvm.options");
+        try {
+            return new Jvms(
+                    KAFKA, withoutTestOptions(Files.readAllLines(file).stream().filter(line -> line.startsWith("-"))));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+
+    private static List<String> withoutTestOptions(Stream<String> options) {
+        List<String> all = new ArrayList<>(JavaCommand.BOTH_COMPILERS);
+        all.add("-XX:-UseSerialGC");
+        options.forEach(all::add);
+        return List.copyOf(all);
+    }
+}
