@@ -410,7 +410,7 @@ public sealed interface RecordValue
     /**
      * Heartbeat.
      *
-     * @param beat counts; never falls, restarts included, because it begins at the wall clock
+     * @param beat counts; falls only after a tombstone, because it begins at the wall clock
      * @param problem why the daemon does nothing, and what to do about it; empty if it acts
      * @param allowedAddresses entries of {@link io.kmirrord.statemachine.settings.AllowedAddresses}; null if the daemon does not
      *     report them. Only {@code mirrorctl} reads them: no daemon takes permissions from the state topic

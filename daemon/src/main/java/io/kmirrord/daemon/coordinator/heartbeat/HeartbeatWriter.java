@@ -42,6 +42,9 @@ public final class HeartbeatWriter {
 
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
+    /** Readers reject a count that is a day ahead of its record's timestamp, as after a clock was set back. */
+    private static final Duration MOST_AHEAD = Duration.ofHours(23);
+
     private final EventQueue queue;
     private final BridgeClient bridge;
     private final StateTopic topic;
@@ -177,7 +180,11 @@ public final class HeartbeatWriter {
         // Also when the wall clock was set back.
         boolean due = lastMs == Long.MIN_VALUE || time - lastMs >= interval.toMillis() || time < lastMs;
         // One write at a time: a state topic that cannot be written must not gather a backlog of old heartbeats.
-        if (!writing
+        if (beat - time > MOST_AHEAD.toMillis()) {
+            if (!writing && due) {
+                restartCount(time);
+            }
+        } else if (!writing
                 && (due
                         || now != linked
                         || !reported.equals(forgotten.get())
@@ -192,6 +199,27 @@ public final class HeartbeatWriter {
     /** The future is complete while there is a connection. */
     private static Response.@Nullable Hello current(CompletableFuture<Response.Hello> answer) {
         return answer.isDone() && !answer.isCompletedExceptionally() ? answer.join() : null;
+    }
+
+    /** The highest count wins, so a lower one is visible only after a tombstone. */
+    private void restartCount(long time) {
+        LOG.warn(
+                "the heartbeat count of node {} is {} ms ahead of the clock; restarting it",
+                self.nodeId(),
+                beat - time);
+        lastMs = time;
+        writing = true;
+        queue.then(
+                writer.write(List.of(new StateRecord(new RecordKey.Heartbeat(self.nodeId()), null))),
+                (done, problem) -> {
+                    writing = false;
+                    if (problem == null) {
+                        beat = 0;
+                        lastMs = Long.MIN_VALUE;
+                    } else {
+                        LOG.warn("failed to restart the heartbeat count: {}", problem.getMessage());
+                    }
+                });
     }
 
     private void write(boolean nowLinked, long time) {

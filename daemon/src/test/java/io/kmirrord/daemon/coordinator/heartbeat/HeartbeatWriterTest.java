@@ -178,9 +178,9 @@ final class HeartbeatWriterTest {
     void aForgedHeartbeatIsOvertakenByTheNext() {
         start();
         awaitBeat(beat -> beat.beat() > 1_000_000);
-        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(90_000_000, "host", "1.0", false, 0));
+        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(80_000_000, "host", "1.0", false, 0));
         clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
-        awaitBeat(beat -> beat.beat() == 90_000_001 && beat.atMs() > 0);
+        awaitBeat(beat -> beat.beat() == 80_000_001 && beat.atMs() > 0);
     }
 
     @Test
@@ -190,5 +190,22 @@ final class HeartbeatWriterTest {
         topic.refuse(null);
         clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
         awaitBeat(beat -> beat.atMs() >= 1_000_000 + HeartbeatWriter.INTERVAL.toMillis());
+    }
+
+    @Test
+    void theCountRestartsWhenTheClockIsSetBackByDays() {
+        long wrongMs = clock.addAndGet(Duration.ofDays(2).toMillis());
+        start();
+        awaitBeat(beat -> beat.beat() > wrongMs);
+        clock.set(1_000_000);
+        awaitBeat(beat -> beat.beat() == 1_000_000);
+    }
+
+    @Test
+    void theCountRestartsWhenThePreviousRunWasDaysAhead() {
+        long wrongMs = Duration.ofDays(2).toMillis();
+        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(wrongMs, "host", "1.0", false, wrongMs));
+        start();
+        awaitBeat(beat -> beat.beat() == 1_000_000);
     }
 }
