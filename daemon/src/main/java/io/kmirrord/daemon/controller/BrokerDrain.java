@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.controller;
 
 import io.kmirrord.statemachine.settings.Plural;
+import java.util.Objects;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
@@ -77,8 +78,10 @@ record BrokerDrain(
         if (done) {
             return this;
         }
-        String why = waitsFor == null ? "it is not responding" : waitsFor;
-        return end(false, why + "; gave up after " + waitedMs + " ms and " + Plural.of(taken, "id"));
+        boolean slow = taken > 0;
+        String why = Objects.requireNonNullElse(waitsFor, slow ? "it responds slowly" : "it is not responding");
+        String text = why + "; gave up after " + waitedMs + " ms and " + Plural.of(taken, "id");
+        return new BrokerDrain(least, taken, waitsFor, true, new Undrained(false, text, slow));
     }
 
     private BrokerDrain waits(String why) {

@@ -17,6 +17,11 @@ public record DrainReport(Set<Integer> brokers, Map<Integer, Undrained> undraine
         undrained = Map.copyOf(undrained);
     }
 
+    /** Returns whether some brokers are not drained, and all of them were making progress. */
+    public boolean needsMoreTime() {
+        return !undrained.isEmpty() && undrained.values().stream().allMatch(Undrained::slow);
+    }
+
     /** Returns the text for each broker that is not drained, in the order of their ids. */
     public String text() {
         StringBuilder text = new StringBuilder();

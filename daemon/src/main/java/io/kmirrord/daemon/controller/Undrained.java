@@ -6,5 +6,10 @@ package io.kmirrord.daemon.controller;
  *
  * @param unauthorized the daemon's principal may not ask for producer ids; the same on every broker
  * @param text for operators
+ * @param slow it assigned some ids before the time ended, so another drain can finish
  */
-public record Undrained(boolean unauthorized, String text) {}
+public record Undrained(boolean unauthorized, String text, boolean slow) {
+    public Undrained(boolean unauthorized, String text) {
+        this(unauthorized, text, false);
+    }
+}

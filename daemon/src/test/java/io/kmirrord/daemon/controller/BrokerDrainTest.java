@@ -54,14 +54,17 @@ final class BrokerDrainTest {
     @Test
     void whatMayPassIsWaitedForAndNamedInTheEnd() {
         BrokerDrain begun = BrokerDrain.begin(LEAST).took(7);
-        assertThat(why(begun.late(9_000))).isEqualTo("it is not responding; gave up after 9000 ms and 1 id");
+        assertThat(why(begun.late(9_000))).isEqualTo("it responds slowly; gave up after 9000 ms and 1 id");
+        assertThat(begun.late(9_000).undrained()).matches(Undrained::slow);
+        assertThat(BrokerDrain.begin(LEAST).late(9_000).undrained())
+                .isEqualTo(new Undrained(false, "it is not responding; gave up after 9000 ms and 0 ids"));
         assertThat(why(begun.unreachable().late(9_000))).contains("it is unreachable");
         assertThat(why(begun.refused(Errors.COORDINATOR_LOAD_IN_PROGRESS).late(9_000)))
                 .contains("is waiting for a new block of producer ids from the controller");
         assertThat(why(begun.refused(Errors.NOT_CONTROLLER).late(9_000))).contains("it returned NOT_CONTROLLER");
         assertThat(why(begun.unreachable().took(8).late(9_000)))
                 .as("what passed is forgotten")
-                .contains("it is not responding", "2 ids");
+                .contains("it responds slowly", "2 ids");
         BrokerDrain drained = begun.took(LEAST);
         assertThat(drained.late(9_000)).isSameAs(drained);
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** A destination cluster in memory. Thread-safe by one lock. */
@@ -102,6 +103,10 @@ public final class FakeDestination implements DestinationAccess {
         drained.add(least);
         Map<Integer, Undrained> failed = new HashMap<>(undrained);
         failed.keySet().retainAll(nodes.brokers());
+        // A slow broker finishes in the next drain.
+        undrained = undrained.entrySet().stream()
+                .filter(entry -> !entry.getValue().slow())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return CompletableFuture.completedFuture(new DrainReport(nodes.brokers(), failed));
     }
 

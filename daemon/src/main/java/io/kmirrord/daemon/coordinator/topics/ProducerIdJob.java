@@ -33,6 +33,8 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
     private static final Duration ANSWER = Duration.ofSeconds(15);
     /** For some thousand answers of each broker, on a busy cluster. */
     private static final Duration DRAIN = Duration.ofSeconds(30);
+    /** An overloaded broker needs longer. Each drain continues where the last one ended. */
+    private static final int MOST_DRAINS = 5;
     /** Time reserved for writing the outcome before the start request expires. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
 
@@ -109,7 +111,12 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
         DestinationAccess.Nodes brokers = down.toDrain(nodes, sameRange);
         DrainReport report;
         try {
-            report = await(() -> calls.parts().destination().drainProducerIds(brokers, until, atMost(DRAIN)));
+            int attempts = 0;
+            do {
+                report = await(() -> calls.parts().destination().drainProducerIds(brokers, until, atMost(DRAIN)));
+            } while (report.needsMoreTime()
+                    && ++attempts < MOST_DRAINS
+                    && atMost(DRAIN).compareTo(MARGIN) > 0);
         } catch (NoAnswerException e) {
             throw notDrained("cannot request producer ids from the brokers: " + e.getMessage(), false);
         }

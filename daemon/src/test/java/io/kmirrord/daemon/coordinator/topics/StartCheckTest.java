@@ -120,4 +120,18 @@ final class StartCheckTest {
         assertThat(check().get(START_REJECTED)).contains("cannot reserve producer ids");
         assertThat(site.bridge.requests(Request.ValidateTopic.class)).isEmpty();
     }
+
+    @Test
+    void aSlowBrokerGetsAnotherDrain() {
+        site.destination.undrained(Map.of(1, new Undrained(false, "it responds slowly", true)));
+        assertThat(check()).isEqualTo(Map.of(START_ACCEPTED, ""));
+        assertThat(site.destination.drained()).hasSize(2);
+    }
+
+    @Test
+    void aSilentBrokerGetsNoOtherDrain() {
+        site.destination.undrained(Map.of(1, new Undrained(false, "it is not responding")));
+        assertThat(check().get(START_REJECTED)).contains("it is not responding");
+        assertThat(site.destination.drained()).hasSize(1);
+    }
 }
