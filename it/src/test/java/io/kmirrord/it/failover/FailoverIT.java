@@ -13,6 +13,7 @@ import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,8 +97,16 @@ class FailoverIT {
         try (MirroredLoad load = scene.load("headless", FEW)) {
             KafkaNode controller = scene.controller();
             load.killSource();
-            scene.mirrorctl(0, "failover", MIRROR, "--topics", "headless", "--no-wait");
-            controller.kill();
+            // The command assesses the mirror after its write, and running daemons could finish the stop meanwhile.
+            Collection<DaemonProcess> daemons =
+                    scene.fixture().daemons().byNode().values();
+            daemons.forEach(DaemonProcess::pause);
+            try {
+                scene.mirrorctl(0, "failover", MIRROR, "--topics", "headless", "--no-wait");
+                controller.kill();
+            } finally {
+                daemons.forEach(DaemonProcess::resume);
+            }
             assertThat(scene.fixture().mirrors().states(MIRROR, "headless").values())
                     .as("a stop needs the controller")
                     .noneMatch(state -> state.state() == StateName.STOPPED);
