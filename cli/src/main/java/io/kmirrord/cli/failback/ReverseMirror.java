@@ -347,7 +347,8 @@ public record ReverseMirror(
         Set<String> mirrored = mirrored(active).collect(Collectors.toSet());
         Set<String> local =
                 active.mirrors().stream().flatMap(ReverseMirror::localTopics).collect(Collectors.toSet());
-        Map<Boolean, List<String>> byOwnership = active.existing().keySet().stream()
+        Map<Boolean, List<String>> byOwnership = Stream.concat(active.existing().keySet().stream(), local.stream())
+                .distinct()
                 .filter(topic -> !mirrored.contains(topic))
                 .flatMap(topic -> reverse.topicNames().local(topic).stream())
                 .filter(Set.copyOf(reverse.definition().excludes())::contains)

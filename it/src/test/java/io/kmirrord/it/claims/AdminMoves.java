@@ -271,7 +271,6 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
 
     /** The advice of CUT_TO_EMPTY. */
     private void overwrite(String topic) {
-        flow.stop(topic);
         flow.operator().run("start", "--topics", flow.standby().cluster().local(topic), "--overwrite-local");
     }
 

@@ -202,6 +202,8 @@ class TopicLivesIT {
         Console failback = sites.run("--cluster east failback own --active east --yes -o json");
         assertThat(failback.exitCode()).as(failback.out() + failback.err()).isZero();
         assertThat(failback.out()).contains("as the standby: own-east");
+        assertThat(run("east", "failback own --active east --yes")).contains("as the standby: own-east");
+        assertThat(run("east", "plan failback own")).contains("as the standby: own-east");
         awaitOffset("west", "own-new", OffsetSpec.latest(), 7);
         switchover("west", failback.json().path("mirror").asText());
 
