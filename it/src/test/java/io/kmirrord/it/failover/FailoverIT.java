@@ -107,10 +107,13 @@ class FailoverIT {
             } finally {
                 daemons.forEach(DaemonProcess::resume);
             }
-            assertThat(scene.fixture().mirrors().states(MIRROR, "headless").values())
-                    .as("a stop needs the controller")
-                    .noneMatch(state -> state.state() == StateName.STOPPED);
-            controller.start();
+            try {
+                assertThat(scene.fixture().mirrors().states(MIRROR, "headless").values())
+                        .as("a stop needs the controller")
+                        .noneMatch(state -> state.state() == StateName.STOPPED);
+            } finally {
+                controller.start();
+            }
             scene.fixture().mirrors().awaitState(MIRROR, "headless", FEW, StateName.STOPPED, SOON);
             load.requireOurs(scene.applications());
         }

@@ -121,7 +121,9 @@ class OneBrokerLeftIT {
             assertThat(done.exitCode())
                     .as(() -> "stopped " + stopped + "\n" + done.out() + done.err() + fixture.daemonLogs())
                     .isEqualTo(7);
-            assertThat(done.out()).contains("has no leader", "start a broker with a replica of that partition");
+            assertThat(done.out())
+                    .contains("has no leader", "start a broker with a replica of that partition")
+                    .doesNotContain("no daemon has responded");
             assertThat(stopped).as(done.out()).isNotEmpty().isSubsetOf(partitions("orders", true));
         } finally {
             others.forEach(KafkaNode::launch);

@@ -11,6 +11,7 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
+import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.cluster.KafkaCluster;
@@ -99,10 +100,10 @@ final class RpoRunbookIT {
         rejected("rpo release west --force --yes", CliError.RPO_FAILED);
         daemon.kill();
         pair.awaitWrite("west", "payments", CLOSED);
-        assertThat(pair.on("west", "rpo release west --force --yes")
-                        .at("/details/released")
-                        .asText())
-                .isEqualTo("payments");
+        // Without named clusters, mirrorctl cannot tell the destination.
+        Console released = Console.at(pair.west(), "rpo", "release", "west", "--force", "--yes");
+        assertThat(released.exitCode()).as(released.err()).isZero();
+        assertThat(released.out()).contains("released: payments", "the destination was not told");
         assertThat(pair.write("west", "payments")).isEqualTo(ACCEPTED);
         daemon.start();
         awaitFinding("east", "RPO_NOT_IN_FORCE");
