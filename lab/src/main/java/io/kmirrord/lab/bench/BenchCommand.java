@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         description = {
             "Compares kmirrord with MirrorMaker 2 and a Kafka follower.",
             "Replicates the same topics with each and measures throughput, CPU time, memory and latency.",
-            "Takes about 75 minutes. Requires Linux, 8 GB of memory and 20 GB of disk space."
+            "Takes up to 4 hours. Requires Linux, 16 GB of memory and 20 GB of disk space."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)

@@ -66,8 +66,8 @@ record FailoverTime(String name, int topics, int partitionsPerTopic, int replica
         for (int round = 0; round <= run.rounds(rounds) && run.hasTime(); round++) {
             for (Destination destination : Run.inTurn(destinations, round)) {
                 InstalledMirrorctl mirrorctl = destination.mirrorctl();
-                double start = mirrorctl.seconds(PATIENCE, "start", "west", "--topics", "wide-.*");
-                run.note(String.format(Locale.ROOT, "start of %s = %.1f", destination.column(), start));
+                mirrorctl.seconds(PATIENCE, "start", "west", "--topics", "wide-.*");
+
                 // Keeps the first sync out of the measurement.
                 mirrorctl.seconds(PATIENCE, "sync", "west");
                 // Every log has unflushed data when the failover starts.
