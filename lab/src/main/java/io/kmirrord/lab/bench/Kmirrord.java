@@ -17,6 +17,9 @@ import java.util.Map;
 record Kmirrord(Testbed testbed, String mirror) implements Copier {
     static final String NAME = "kmirrord";
 
+    /** Up to eleven new JVMs compile their code on the same cores, which outlasts the default. */
+    private static final String TIMEOUT = "--timeout=10m";
+
     /** Defines a mirror for one network: daemons adapt to what they measured on the way of a mirror. */
     static Kmirrord create(Testbed testbed, Network network) {
         var mirror = "bench-" + network.roundTripMs();
@@ -39,7 +42,7 @@ record Kmirrord(Testbed testbed, String mirror) implements Copier {
 
     @Override
     public void start(Topic topic) {
-        mirrorctl("start", mirror, "--topics", topic.name(), "--no-wait");
+        mirrorctl("start", mirror, "--topics", topic.name(), "--no-wait", TIMEOUT);
     }
 
     /** Changes a setting of the mirror, given as {@code KEY=VALUE}. */
@@ -49,7 +52,7 @@ record Kmirrord(Testbed testbed, String mirror) implements Copier {
 
     /** Starts mirroring, and waits until every partition does. */
     void startAndWait(Topic topic) {
-        mirrorctl("start", mirror, "--topics", topic.name());
+        mirrorctl("start", mirror, "--topics", topic.name(), TIMEOUT);
     }
 
     @Override
@@ -62,7 +65,7 @@ record Kmirrord(Testbed testbed, String mirror) implements Copier {
 
     @Override
     public void remove(Topic topic) {
-        mirrorctl("stop", mirror, "--topics", topic.name(), "--yes");
+        mirrorctl("stop", mirror, "--topics", topic.name(), "--yes", TIMEOUT);
         testbed.destinationTopics().delete(topic.name()::equals);
         Topics.await("the mirror topic's logs are removed", () -> copied(topic) == 0);
     }
