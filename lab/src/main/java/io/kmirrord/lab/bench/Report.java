@@ -18,8 +18,9 @@ record Report(Results results) {
     static final String PAGE = "development/benchmarks.md";
 
     private static final String END = "<!-- end of what bench/run writes -->\n";
+    /** Does not match an empty block, which no machine has measured. */
     private static final Pattern BLOCK_START =
-            Pattern.compile("(: written by bench/run --docs -->\n)(Measured on .*\n\n)?");
+            Pattern.compile("(: written by bench/run --docs -->\n)(?!" + Pattern.quote(END) + ")(Measured on .*\n\n)?");
 
     /** Returns the tables of everything that was measured, and what failed. */
     String tables() {

@@ -187,6 +187,23 @@ final class ReportTest {
     }
 
     @Test
+    void anEmptyBlockNamesNoMachineAndTheNextOneKeepsItsOwn() throws Exception {
+        String end = "<!-- end of what bench/run writes -->\n";
+        String empty = "<!-- steady: written by bench/run --docs -->\n" + end;
+        String next = "<!-- latency: written by bench/run --docs -->\n";
+        Path page = guide();
+        Files.writeString(
+                page,
+                "<!-- failover: written by bench/run --docs -->\nMeasured on an old host.\n\ntable\n" + end + empty
+                        + next + "table\n" + end);
+        List<Sample> samples = List.of(new Sample("failover", "row", "quantity", 1, true, 1));
+
+        new Report(results("a new host", List.of(), samples)).writeTo(dir);
+
+        assertThat(page).content().contains("a new host").contains(empty + next + "Measured on an old host.");
+    }
+
+    @Test
     void everyBenchmarkHasABlockAndToleratesMissingSamples() throws Exception {
         Path page = guide();
         for (Benchmark benchmark : Benchmarks.all()) {
