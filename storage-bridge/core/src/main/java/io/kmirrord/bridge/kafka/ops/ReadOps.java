@@ -11,6 +11,7 @@ import io.kmirrord.bridge.wire.TopicIdPartition;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,12 +31,12 @@ final class ReadOps {
 
     private final BrokerNode node;
     private final Replicas replicas;
-    private final CleanerGuard cleaner;
+    private final CleanerCheckpoints checkpoints;
 
     ReadOps(BrokerNode node, Replicas replicas, CleanerGuard cleaner) {
         this.node = node;
         this.replicas = replicas;
-        this.cleaner = cleaner;
+        this.checkpoints = new CleanerCheckpoints(cleaner::checkpoints, InstantSource.system());
     }
 
     Response.Description describe(Request.Describe request) throws BridgeException {
@@ -43,10 +44,10 @@ final class ReadOps {
         long viewOffset = node.fences().viewOffset();
         List<Response.PartitionDescription> partitions = new ArrayList<>();
         if (!request.partitions().isEmpty() && node.replicaManagerOrNull() != null) {
-            Map<TopicPartition, Long> checkpoints = cleaner.checkpoints();
+            Map<String, Map<TopicPartition, Long>> byLogDir = new HashMap<>();
             for (TopicIdPartition id : request.partitions()) {
                 Replica replica = findOrNull(id);
-                Response.PartitionDescription description = replica == null ? null : describe(id, replica, checkpoints);
+                Response.PartitionDescription description = replica == null ? null : describe(id, replica, byLogDir);
                 if (description != null) {
                     partitions.add(description);
                 }
@@ -84,8 +85,19 @@ final class ReadOps {
 
     /** Returns null while the broker is still making the log: one such partition must not hide the others. */
     private Response.@Nullable PartitionDescription describe(
-            TopicIdPartition id, Replica replica, Map<TopicPartition, Long> checkpoints) throws BridgeException {
+            TopicIdPartition id, Replica replica, Map<String, Map<TopicPartition, Long>> byLogDir)
+            throws BridgeException {
         Partition partition = replica.partition();
+        Option<UnifiedLog> unlocked = partition.log();
+        if (unlocked.isEmpty()) {
+            return null;
+        }
+        String logDir = unlocked.get().parentDir();
+        Map<TopicPartition, Long> cleaned = byLogDir.get(logDir);
+        if (cleaned == null) {
+            cleaned = checkpoints.of(logDir);
+            byLogDir.put(logDir, cleaned);
+        }
         synchronized (replica.slot()) {
             Lock lock = replica.readLock();
             lock.lock();
@@ -109,7 +121,7 @@ final class ReadOps {
                         log.lastStableOffset(),
                         replica.epochs(log),
                         leader ? replicaStates(replica, log) : List.of(),
-                        checkpoints.getOrDefault(replica.name(), -1L),
+                        cleaned.getOrDefault(replica.name(), -1L),
                         new File(log.parentDir()).getUsableSpace(),
                         log.config().segmentSize(),
                         log.config().compact,
