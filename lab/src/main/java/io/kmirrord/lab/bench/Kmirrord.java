@@ -57,17 +57,21 @@ record Kmirrord(Testbed testbed, String mirror) implements Copier {
 
     @Override
     public double copied(Topic topic) {
+        return (double) bytes(topic) / testbed.destination().brokers().size() / topic.bytes();
+    }
+
+    private long bytes(Topic topic) {
         // The same request as for a follower, so that polling costs both the same.
         List<Integer> brokers =
                 testbed.destination().brokers().stream().map(KafkaNode::id).toList();
-        return (double) testbed.destinationTopics().bytes(topic.name(), brokers) / brokers.size() / topic.bytes();
+        return testbed.destinationTopics().bytes(topic.name(), brokers);
     }
 
     @Override
     public void remove(Topic topic) {
         mirrorctl("stop", mirror, "--topics", topic.name(), "--yes", TIMEOUT);
         testbed.destinationTopics().delete(topic.name()::equals);
-        Topics.await("the mirror topic's logs are removed", () -> copied(topic) == 0);
+        Topics.await("the mirror topic's logs are removed", () -> bytes(topic) == 0);
     }
 
     @Override

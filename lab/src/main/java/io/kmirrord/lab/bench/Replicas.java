@@ -13,7 +13,9 @@ final class Replicas implements Benchmark {
     /** Two leaders for each destination broker. */
     private static final int PARTITIONS = 6;
 
-    private static final Duration WARM_UP = Duration.ofMinutes(15);
+    private static final Duration WARM_UP = Duration.ofMinutes(5);
+    private static final Duration STREAM_ROUND = Duration.ofSeconds(10);
+    private static final int STREAM_PER_SECOND = 500;
 
     @Override
     public String name() {
@@ -45,31 +47,48 @@ final class Replicas implements Benchmark {
     @Override
     public void measure(Run run) {
         Testbed testbed = Testbed.start(Network.NEAR, REPLICAS, Jvms.packaged(), Map.of(), run.folder(), run.cleanup());
-        List<Copier> copiers = List.of(Kmirrord.create(testbed, Network.NEAR), new Follower(testbed));
+        Kmirrord mirror = Kmirrord.create(testbed, Network.NEAR);
+        Follower followers = new Follower(testbed);
+        List<Copier> copiers = List.of(mirror, followers);
+        Topics source = testbed.sourceTopics();
         Topic topic = testbed.fill("replicated", Data.RANDOM, PARTITIONS, run.topicBytes() / REPLICAS);
         round(run, testbed, copiers, topic, 0);
+        Topic mirrored = source.create("mirrored", PARTITIONS, Testbed.LEADER);
+        mirror.startAndWait(mirrored);
+        warmWithStream(run, testbed, mirror, mirrored);
+        warmWithStream(run, testbed, followers, source.create("followed", PARTITIONS, List.of(1, 2, 3, 4)));
         for (Copier copier : copiers) {
             CpuTime.warmUp(
                     run,
                     copier.name(),
                     WARM_UP,
-                    () -> CpuTime.of(copier.processes().values(), () -> testbed.catchUp(copier, Network.NEAR, topic)));
+                    () -> testbed.catchUp(copier, Network.NEAR, topic).compilerPercent());
         }
         for (int round = 1; round <= run.rounds(4) && (round == 1 || run.hasTime()); round++) {
             round(run, testbed, copiers, topic, round);
         }
     }
 
+    /** A catch-up has only a few hundred requests, and the JVM compiles a method fully after thousands of calls. */
+    private static void warmWithStream(Run run, Testbed testbed, Copier copier, Topic topic) {
+        try (PacedProducer producer = new PacedProducer(testbed.source().client(), SmallBatches.PRODUCER, topic, 100)) {
+            CpuTime.warmUp(run, copier.name() + " with small batches", WARM_UP, () -> {
+                CpuTime cpu = CpuTime.of(
+                        copier.processes().values(), () -> producer.write(STREAM_PER_SECOND, run.scaled(STREAM_ROUND)));
+                producer.acknowledged().take();
+                return cpu.compilerPercent();
+            });
+        }
+        copier.remove(topic);
+    }
+
     private static void round(Run run, Testbed testbed, List<Copier> copiers, Topic topic, int round) {
         String row = new Case(Data.RANDOM, PARTITIONS, Network.NEAR).topic();
         for (Copier copier : Run.inTurn(copiers, round)) {
             run.attempt(copier.name() + ", round " + round, () -> {
-                Map<String, Double> values = new LinkedHashMap<>();
-                CpuTime cpu = CpuTime.of(
-                        copier.processes().values(),
-                        () -> values.putAll(
-                                testbed.catchUp(copier, Network.NEAR, topic).quantities(copier.name())));
-                values.put(Speed.quantity(copier.name(), CpuTime.COMPILATION), cpu.compilerPercent());
+                Speed speed = testbed.catchUp(copier, Network.NEAR, topic);
+                Map<String, Double> values = new LinkedHashMap<>(speed.quantities(copier.name()));
+                values.put(Speed.quantity(copier.name(), CpuTime.COMPILATION), speed.compilerPercent());
                 run.record(row, values, round, round > 0);
             });
         }

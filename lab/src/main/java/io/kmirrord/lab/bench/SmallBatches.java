@@ -15,8 +15,7 @@ final class SmallBatches implements Benchmark {
     private static final Duration WARM_UP = Duration.ofMinutes(10);
 
     /** A batch holds one record, and the producer does not wait for the follower, so that both topics receive the same stream. */
-    private static final Map<String, Object> PRODUCER =
-            Map.of("batch.size", 250, "acks", "1", "enable.idempotence", false);
+    static final Map<String, Object> PRODUCER = Map.of("batch.size", 250, "acks", "1", "enable.idempotence", false);
 
     private static final String DAEMON = Speed.quantity(Kmirrord.NAME, Copier.COPIER);
     private static final String BROKER = Speed.quantity(Kmirrord.NAME, Copier.DESTINATION);
@@ -67,7 +66,8 @@ final class SmallBatches implements Benchmark {
                         run,
                         side.copier().name(),
                         WARM_UP,
-                        () -> CpuTime.of(side.compared(), () -> side.stream(run.scaled(ROUND)))));
+                        () -> CpuTime.of(side.compared(), () -> side.stream(run.scaled(ROUND)))
+                                .compilerPercent()));
             }
             for (Side side : Run.inTurn(sides, round)) {
                 Map<String, Double> values = new LinkedHashMap<>();

@@ -15,8 +15,13 @@ import java.util.stream.Stream;
  * @param megabytesPerSecond of the source's log
  * @param cpuSecondsPerGigabyte by process
  * @param peakMegabytes resident memory of each process
+ * @param compilerPercent of the CPU time of all processes
  */
-record Speed(double megabytesPerSecond, Map<String, Double> cpuSecondsPerGigabyte, Map<String, Double> peakMegabytes) {
+record Speed(
+        double megabytesPerSecond,
+        Map<String, Double> cpuSecondsPerGigabyte,
+        Map<String, Double> peakMegabytes,
+        double compilerPercent) {
     static final String SEPARATOR = ": ";
     static final String RATE = "MB/s";
     static final String CPU = "CPU, ";
@@ -78,7 +83,11 @@ record Speed(double megabytesPerSecond, Map<String, Double> cpuSecondsPerGigabyt
                         cpu.put(process, (total - begin.cpuSeconds().getOrDefault(process, 0.0)) / (megabytes / 1000)));
         var memory = new TreeMap<String, Double>();
         copier.processes().forEach((process, pid) -> memory.put(process, Usage.peakMegabytes(pid)));
-        return new Speed(megabytes / (end.seconds() - begin.seconds()), cpu, memory);
+        return new Speed(
+                megabytes / (end.seconds() - begin.seconds()),
+                cpu,
+                memory,
+                end.total().since(begin.total()).compilerPercent());
     }
 
     /**
@@ -86,7 +95,7 @@ record Speed(double megabytesPerSecond, Map<String, Double> cpuSecondsPerGigabyt
      *
      * @param copied of the topic, from 0 to 1
      */
-    record Sample(double seconds, double copied, Map<String, Double> cpuSeconds) {
+    record Sample(double seconds, double copied, Map<String, Double> cpuSeconds, CpuTime total) {
 
         static Sample beforeStart(Copier copier) {
             return of(copier, () -> 0);
@@ -99,7 +108,11 @@ record Speed(double megabytesPerSecond, Map<String, Double> cpuSecondsPerGigabyt
         private static Sample of(Copier copier, DoubleSupplier copied) {
             var cpu = new TreeMap<String, Double>();
             copier.processes().forEach((process, pid) -> cpu.put(process, Usage.cpuSeconds(pid)));
-            return new Sample(System.nanoTime() / NANOS, copied.getAsDouble(), cpu);
+            return new Sample(
+                    System.nanoTime() / NANOS,
+                    copied.getAsDouble(),
+                    cpu,
+                    CpuTime.total(copier.processes().values()));
         }
     }
 }

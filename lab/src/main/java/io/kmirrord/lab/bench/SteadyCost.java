@@ -107,7 +107,7 @@ final class SteadyCost implements Benchmark {
                     run,
                     contender.copier().name(),
                     WARM_UP,
-                    () -> contender.turn(run).cost().cpu());
+                    () -> contender.turn(run).cost().cpu().compilerPercent());
         }
         for (int round = 1; round <= run.rounds(3) && (round == 1 || run.hasTime()); round++) {
             double producing = unreplicated
@@ -137,7 +137,8 @@ final class SteadyCost implements Benchmark {
     private static PacedProducer local(Run run, KafkaCluster cluster, Topics topics, List<Integer> brokers) {
         // The last broker leads, because the first one of the destination is also a controller.
         Topic topic = topics.create("local", 1, Run.inTurn(brokers, 1));
-        PacedProducer producer = new PacedProducer(cluster.client(), Map.of("linger.ms", 0), topic, 1_000);
+        // With 1 KB, a batch holds 75 ms of records, and any slower acknowledgement builds a queue in the producer.
+        PacedProducer producer = new PacedProducer(cluster.client(), Map.of("linger.ms", 0), topic, 100);
         run.cleanup().process(producer);
         return producer;
     }

@@ -45,7 +45,8 @@ final class ReportTest {
     }
 
     private static Speed speed(double rate, double cpu) {
-        return new Speed(rate, Map.of(Copier.DESTINATION, cpu, Copier.SOURCE, 1.5), Map.of(Copier.DESTINATION, 250.0));
+        return new Speed(
+                rate, Map.of(Copier.DESTINATION, cpu, Copier.SOURCE, 1.5), Map.of(Copier.DESTINATION, 250.0), 0);
     }
 
     private static List<Sample> copy(Case of, String copier, int round, double rate, double cpu) {

@@ -42,7 +42,7 @@ final class SpeedTest {
     void aTopicThatIsCompleteAtTheFirstCheckIsTimedFromItsStart() {
         Copier copier = new Instantaneous();
         Speed.Sample now = Speed.Sample.beforeStart(copier);
-        Speed.Sample twoSecondsAgo = new Speed.Sample(now.seconds() - 2, now.copied(), now.cpuSeconds());
+        Speed.Sample twoSecondsAgo = new Speed.Sample(now.seconds() - 2, now.copied(), now.cpuSeconds(), now.total());
 
         Speed speed = Speed.measure(copier, TOPIC, twoSecondsAgo, Duration.ofSeconds(1), Duration.ofSeconds(1));
 
