@@ -14,6 +14,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 
 /** Directions between packages. */
@@ -130,6 +131,14 @@ final class ArchitectureTest {
             .orShould()
             .callMethod(TimeUnit.class, "sleep", long.class)
             .because("a condition with a deadline says what is waited for");
+
+    @ArchTest
+    static final ArchRule adminClientsCloseWithATimeout = noClasses()
+            .that()
+            .resideInAnyPackage("io.kmirrord.statetopic..", "io.kmirrord.daemon..", "io.kmirrord.cli..")
+            .should()
+            .callMethod(Admin.class, "close")
+            .because("it can block for minutes (hazards.md#closing-an-admin-client)");
 
     @Test
     void theRulesSeeTheModules() {

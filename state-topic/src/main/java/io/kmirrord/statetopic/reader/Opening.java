@@ -16,6 +16,7 @@ import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Routes;
+import io.kmirrord.statetopic.kafka.ScopedAdmin;
 import io.kmirrord.statetopic.kafka.Threads;
 import io.kmirrord.statetopic.kafka.Topics;
 import io.kmirrord.statetopic.topic.PreparedTopic;
@@ -42,7 +43,6 @@ public final class Opening {
     private static final Logger LOG = LoggerFactory.getLogger(Opening.class);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration AGAIN = Duration.ofSeconds(1);
-    private static final Duration CLOSE = Duration.ofMillis(500);
     private static final long PATIENCE_MS = 30_000;
 
     private final StateTopicConfig config;
@@ -76,8 +76,8 @@ public final class Opening {
     }
 
     private void run() {
-        try (Admin admin = RoutedClients.admin(ClientSettings.admin(config))) {
-            serve(admin);
+        try (ScopedAdmin admin = ScopedAdmin.open(config)) {
+            serve(admin.client());
         } catch (RuntimeException e) {
             LOG.debug("Opening failed", e);
             opened.completeExceptionally(explained(Problems.of(e, "opening topic " + config.stateTopic(), config)));
@@ -136,8 +136,6 @@ public final class Opening {
                 }
             }
             thread.end(KafkaStateTopic.closedException());
-        } finally {
-            admin.close(CLOSE);
         }
     }
 

@@ -4,9 +4,9 @@ package io.kmirrord.statetopic.writer;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.kafka.Answers;
-import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.ScopedAdmin;
 import io.kmirrord.statetopic.kafka.Transactions;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,9 +37,9 @@ record AdminOpenTransactions(StateTopicConfig config) implements OpenTransaction
         if (partitions.isEmpty()) {
             return Map.of();
         }
-        try (Admin admin = Admin.create(ClientSettings.admin(config))) {
+        try (ScopedAdmin admin = ScopedAdmin.open(config)) {
             Map<TopicPartition, Boolean> found = new HashMap<>();
-            describe(admin, partitions)
+            describe(admin.client(), partitions)
                     .forEach((partition, state) ->
                             found.put(partition, open(state, producerId).isPresent()));
             return found;
@@ -51,12 +51,12 @@ record AdminOpenTransactions(StateTopicConfig config) implements OpenTransaction
         if (partitions.isEmpty()) {
             return;
         }
-        try (Admin admin = Admin.create(ClientSettings.admin(config))) {
+        try (ScopedAdmin admin = ScopedAdmin.open(config)) {
             Map<TopicPartition, KafkaFuture<Void>> aborts = new HashMap<>();
-            describe(admin, partitions)
+            describe(admin.client(), partitions)
                     .forEach((partition, state) -> open(state, producerId)
-                            .ifPresent(
-                                    producer -> aborts.put(partition, Transactions.abort(admin, partition, producer))));
+                            .ifPresent(producer ->
+                                    aborts.put(partition, Transactions.abort(admin.client(), partition, producer))));
             Set<TopicPartition> aborted = await(aborts).keySet();
             if (!aborted.isEmpty()) {
                 LOG.info("Aborted the transaction that was left open in {}", aborted);

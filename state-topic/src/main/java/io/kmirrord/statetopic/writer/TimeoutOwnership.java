@@ -6,12 +6,12 @@ import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.ScopedAdmin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.slf4j.Logger;
@@ -48,9 +48,9 @@ record TimeoutOwnership(StateTopicConfig config, int nodeId, int timeoutMs) impl
 
     private TransactionDescription ask() throws ExecutionException, TimeoutException {
         String id = ClientSettings.transactionalId(config, nodeId);
-        try (Admin admin = Admin.create(ClientSettings.admin(config))) {
+        try (ScopedAdmin admin = ScopedAdmin.open(config)) {
             return new Answers(config, Deadline.in(TIMEOUT))
-                    .getRaw(admin.describeTransactions(List.of(id)).description(id));
+                    .getRaw(admin.client().describeTransactions(List.of(id)).description(id));
         }
     }
 }
