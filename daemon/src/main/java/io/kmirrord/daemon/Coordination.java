@@ -48,6 +48,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -110,7 +111,7 @@ final class Coordination implements AutoCloseable {
         StateTopicConfig impatient = config.destination().state().withTimeout(HEARTBEAT_TIMEOUT);
         heartbeats = StateClients.plainWriter(impatient, topic);
         probes = StateClients.plainWriter(impatient, topic);
-        admin = Admin.create(config.destination().client());
+        admin = RoutedClients.admin(config.destination().client());
         drain = new ProducerIdDrain(config.destination().client());
         stateTopic = config.destination().stateTopic();
         Supplier<CompletableFuture<Admin>> shared = () -> CompletableFuture.completedFuture(admin);

@@ -4,7 +4,7 @@ package io.kmirrord.cli.cluster;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statetopic.StateTopicConfig;
-import io.kmirrord.statetopic.kafka.AnswerLimit;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Topics;
 import java.time.Duration;
 import java.util.Collection;
@@ -49,7 +49,7 @@ final class AdminTopics implements TopicLookup {
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMs);
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, Math.min(timeoutMs, REQUEST_TIMEOUT_MS));
         try {
-            admin = AnswerLimit.of(Admin.create(properties));
+            admin = RoutedClients.admin(properties);
         } catch (KafkaException e) {
             throw ClientErrors.ofSettings(e);
         }

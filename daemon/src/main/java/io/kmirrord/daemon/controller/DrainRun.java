@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.controller;
 
+import io.kmirrord.statetopic.kafka.AnswerLimit;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -141,7 +142,7 @@ final class DrainRun {
     }
 
     private NetworkClient client(Metrics metrics) {
-        return ClientUtils.createNetworkClient(
+        return AnswerLimit.of(ClientUtils.createNetworkClient(
                 config,
                 List.of(),
                 CLIENT_ID,
@@ -156,6 +157,6 @@ final class DrainRun {
                 new ManualMetadataUpdater(brokers),
                 new DefaultHostResolver(),
                 null,
-                null);
+                null));
     }
 }

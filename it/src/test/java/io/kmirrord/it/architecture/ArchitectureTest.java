@@ -141,6 +141,24 @@ final class ArchitectureTest {
             .because("it can block for minutes (hazards.md#closing-an-admin-client)");
 
     @Test
+    void classesThatCreateKafkaClientsLimitTheirResponses() {
+        JavaClasses product = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .withImportOption(location -> !location.contains("-tests.jar"))
+                .importPackages("io.kmirrord.statetopic", "io.kmirrord.daemon", "io.kmirrord.cli");
+        String creation =
+                "org.apache.kafka.clients.*(Admin(Client)?.create|Kafka(Producer|Consumer).<init>|createNetworkClient)";
+        assertThat(product.stream().filter(type -> uses(type, creation)))
+                .isNotEmpty()
+                .allMatch(type -> uses(type, ".*AnswerLimit.of"), "applies AnswerLimit, as RoutedClients does");
+    }
+
+    private static boolean uses(JavaClass type, String member) {
+        return type.getCodeUnitAccessesFromSelf().stream()
+                .anyMatch(access -> (access.getTargetOwner().getName() + "." + access.getName()).matches(member));
+    }
+
+    @Test
     void theRulesSeeTheModules() {
         JavaClasses classes = new ClassFileImporter().importPackages("io.kmirrord");
         assertThat(classes.stream().map(c -> c.getPackageName()))

@@ -5,13 +5,15 @@ import java.lang.reflect.Field;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Bounds the answers that Kafka's clients accept. They allocate what the other side announces, up to 2 GiB, and have no setting
  * for that (KAFKA-4090): the first bytes of a TLS alert announce 352 MB, which ends a daemon by OutOfMemoryError. Brokers bound
- * requests by a number that clients have too, and set to unlimited; it is set here. Stateless.
+ * requests by a number that clients have too, and set to unlimited; it is set here. Admin clients and idempotent producers start
+ * to connect in their constructors, so their first connection to a bootstrap server can be unlimited. Stateless.
  */
 public final class AnswerLimit {
     /** Configs of 10,000 topics take about 30 MB. */
@@ -35,7 +37,13 @@ public final class AnswerLimit {
         return consumer;
     }
 
-    static NetworkClient of(NetworkClient network) {
+    static <K, V> KafkaProducer<K, V> of(KafkaProducer<K, V> producer) {
+        set(producer, "sender", "client", SELECTOR);
+        return producer;
+    }
+
+    /** As {@link #of(Admin)}. */
+    public static NetworkClient of(NetworkClient network) {
         set(network, SELECTOR);
         return network;
     }

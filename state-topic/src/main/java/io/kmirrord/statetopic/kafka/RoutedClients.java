@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.KafkaAdminClient;
 import org.apache.kafka.clients.admin.internals.AdminMetadataManager;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.metrics.Metrics;
@@ -98,6 +99,15 @@ public final class RoutedClients {
             network.close();
             throw unrouted(e);
         }
+    }
+
+    /**
+     * Creates a producer. Producers write only to the local cluster, so routes do not apply.
+     *
+     * @throws KafkaException if the properties cannot be used
+     */
+    public static KafkaProducer<byte[], byte[]> producer(Map<String, Object> properties) {
+        return AnswerLimit.of(new KafkaProducer<byte[], byte[]>(properties));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.kmirrord.statetopic.codec.ProgressCodec;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +71,7 @@ public final class KafkaProgressReader implements ProgressReader {
     private Map<PartitionId, PartitionProgress> search(ProgressNeed need, Deadline patience) {
         Deadline timeout = Deadline.in(config.timeout());
         String topic = config.progressTopic();
-        try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(ClientSettings.progressConsumer(config))) {
+        try (Consumer<byte[], byte[]> consumer = RoutedClients.consumer(ClientSettings.progressConsumer(config))) {
             return new ProgressSearch(new ConsumerLog(consumer, topic), codec, need, clock.millis())
                     .run(timeout, patience, ProgressSearch.OLDER_BYTES)
                     .orElseThrow(() -> new StateTopicException(

@@ -7,6 +7,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.codec.ProgressCodec;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -61,7 +61,7 @@ public final class KafkaProgressWriter implements ProgressWriter {
     }
 
     private void run() {
-        try (Producer<byte[], byte[]> producer = new KafkaProducer<>(ClientSettings.progressProducer(config))) {
+        try (Producer<byte[], byte[]> producer = RoutedClients.producer(ClientSettings.progressProducer(config))) {
             while (true) {
                 Figures figures = queue.take();
                 if (figures.equals(END)) {

@@ -32,7 +32,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.slf4j.Logger;
@@ -219,7 +218,7 @@ public final class Opening {
     /** Several daemons may do so at once: they write the same. */
     private void writeFormat() {
         StateCodec codec = new StateCodec();
-        try (Producer<byte[], byte[]> producer = new KafkaProducer<>(ClientSettings.plainProducer(config))) {
+        try (Producer<byte[], byte[]> producer = RoutedClients.producer(ClientSettings.plainProducer(config))) {
             var sent = producer.send(new ProducerRecord<>(
                     config.stateTopic(),
                     StatePartitions.of(FormatCheck.RECORD.key()),

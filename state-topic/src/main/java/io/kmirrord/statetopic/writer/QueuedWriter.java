@@ -13,6 +13,7 @@ import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +58,7 @@ public final class QueuedWriter implements StateWriter {
         Map<String, Object> settings = ClientSettings.transactionalProducer(config, nodeId, timeoutMs);
         Ownership ownership = new TimeoutOwnership(config, nodeId, timeoutMs);
         var transactions = new TransactionalDelivery(
-                () -> new KafkaProducer<>(settings),
+                () -> RoutedClients.producer(settings),
                 ownership,
                 new AdminOpenTransactions(config),
                 config,
@@ -69,7 +69,7 @@ public final class QueuedWriter implements StateWriter {
                 topic::health,
                 new DaemonDelivery(
                         transactions,
-                        () -> new KafkaProducer<>(ClientSettings.patientProducer(config, nodeId)),
+                        () -> RoutedClients.producer(ClientSettings.patientProducer(config, nodeId)),
                         ownership,
                         config,
                         System::nanoTime));
@@ -81,7 +81,7 @@ public final class QueuedWriter implements StateWriter {
                 "of a tool",
                 config,
                 topic::health,
-                new PlainDelivery(() -> new KafkaProducer<>(ClientSettings.plainProducer(config)), config));
+                new PlainDelivery(() -> RoutedClients.producer(ClientSettings.plainProducer(config)), config));
     }
 
     @Override

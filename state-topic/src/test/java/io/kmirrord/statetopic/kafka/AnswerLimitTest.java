@@ -8,12 +8,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
 /** A listener that speaks TLS answers the first request of a plain client with an alert, which reads as a frame of 352 MB. */
@@ -69,6 +72,22 @@ final class AnswerLimitTest {
             assertThat(afterAnAlert(server)).isEqualTo(-1);
             consumer.wakeup();
             reader.join();
+        }
+    }
+
+    @Test
+    void neitherDoesAProducerThatReconnects() throws IOException {
+        try (ServerSocket server = server()) {
+            Map<String, Object> properties = new HashMap<>(client(server));
+            properties.put("key.serializer", ByteArraySerializer.class);
+            properties.put("value.serializer", ByteArraySerializer.class);
+            Producer<byte[], byte[]> producer = RoutedClients.producer(properties);
+            try {
+                server.accept().close();
+                assertThat(afterAnAlert(server)).isEqualTo(-1);
+            } finally {
+                producer.close(Duration.ZERO);
+            }
         }
     }
 }

@@ -4,7 +4,7 @@ package io.kmirrord.cli.server.access;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statetopic.StateTopicConfig;
-import io.kmirrord.statetopic.kafka.AnswerLimit;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,7 +58,7 @@ public final class KafkaPermissions implements Permissions {
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, BROKER_TIMEOUT_MS);
         properties.putIfAbsent(AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, BROKER_TIMEOUT_MS);
         try {
-            admin = AnswerLimit.of(Admin.create(properties));
+            admin = RoutedClients.admin(properties);
         } catch (KafkaException e) {
             throw failure(Objects.requireNonNullElse(e.getCause(), e));
         }

@@ -17,6 +17,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,7 +35,6 @@ import org.apache.kafka.clients.admin.DeleteTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -298,7 +298,7 @@ public final class Journal {
     /** Appends to the journal. Confined to one thread. */
     final class Writer implements AutoCloseable {
         private final Producer<byte[], byte[]> producer =
-                new KafkaProducer<>(ClientSettings.journalProducer(config, JournalTopics.CLIENT_ID_PREFIX));
+                RoutedClients.producer(ClientSettings.journalProducer(config, JournalTopics.CLIENT_ID_PREFIX));
 
         /** Returns once all records are replicated. */
         void write(Map<String, byte[]> records) {

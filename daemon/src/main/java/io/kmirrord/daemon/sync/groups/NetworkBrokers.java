@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.sync.groups;
 
 import io.kmirrord.protocol.net.Call;
+import io.kmirrord.statetopic.kafka.AnswerLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class NetworkBrokers implements Brokers {
     /** @param known the live brokers; not empty */
     NetworkBrokers(Map<String, Object> settings, String clientId, Collection<Node> known) {
         this.known = List.copyOf(known);
-        client = ClientUtils.createNetworkClient(
+        client = AnswerLimit.of(ClientUtils.createNetworkClient(
                 new AdminClientConfig(settings),
                 List.of(),
                 clientId,
@@ -59,7 +60,7 @@ final class NetworkBrokers implements Brokers {
                 new ManualMetadataUpdater(List.of()),
                 new DefaultHostResolver(),
                 null,
-                null);
+                null));
     }
 
     @Override
