@@ -21,6 +21,8 @@ final class MinInSync {
     private static final Logger LOG = LoggerFactory.getLogger(MinInSync.class);
     /** Short, because it is needed while brokers are down. */
     private static final int LIMIT_MS = 5_000;
+    /** Keeps each response well below the size limit of the Admin client. */
+    private static final int TOPICS_PER_REQUEST = 1_000;
 
     private MinInSync() {}
 
@@ -29,11 +31,15 @@ final class MinInSync {
         List<ConfigResource> resources = topics.stream()
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
                 .toList();
+        // All requests are queued before the first wait, so that they time out together.
+        Map<ConfigResource, KafkaFuture<Config>> responses = new HashMap<>();
+        for (int from = 0; from < resources.size(); from += TOPICS_PER_REQUEST) {
+            List<ConfigResource> part = resources.subList(from, Math.min(resources.size(), from + TOPICS_PER_REQUEST));
+            responses.putAll(admin.describeConfigs(part, new DescribeConfigsOptions().timeoutMs(LIMIT_MS))
+                    .values());
+        }
         Map<String, Integer> found = new HashMap<>();
-        for (Map.Entry<ConfigResource, KafkaFuture<Config>> response : admin.describeConfigs(
-                        resources, new DescribeConfigsOptions().timeoutMs(LIMIT_MS))
-                .values()
-                .entrySet()) {
+        for (Map.Entry<ConfigResource, KafkaFuture<Config>> response : responses.entrySet()) {
             try {
                 ConfigEntry entry = response.getValue().get().get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG);
                 if (entry != null && entry.value() != null) {

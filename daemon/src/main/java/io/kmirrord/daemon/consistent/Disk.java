@@ -5,21 +5,23 @@ import io.kmirrord.daemon.consistent.journal.CleanerLimits;
 import io.kmirrord.daemon.consistent.journal.Journal;
 import io.kmirrord.daemon.consistent.journal.LogScanner;
 import io.kmirrord.daemon.consistent.journal.Scope;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.sync.configs.AdminConfigs;
+import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.sync.configs.ConfigRefusal;
+import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statetopic.kafka.Answers;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** The destination's storage, as the {@link Window} changes it. Blocks, and fails with {@link NoAnswerException}. */
@@ -48,7 +50,7 @@ record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Windo
         if (scarce.isEmpty()) {
             return 1;
         }
-        Set<String> growing = growing(topics);
+        Set<String> growing = growing(admin, topics);
         return scarce.stream()
                 .filter(directory -> directory.replicaInfos().keySet().stream()
                         .anyMatch(partition -> growing.contains(partition.topic())))
@@ -63,29 +65,25 @@ record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Windo
     }
 
     /** Returns the topics whose size a cleaner limit affects. */
-    private Set<String> growing(Set<String> topics) {
-        List<ConfigResource> resources = topics.stream()
-                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
-                .toList();
-        Set<String> existing = response(admin.listTopics().names());
-        return response(admin.describeConfigs(resources.stream()
-                                .filter(one -> existing.contains(one.name()))
-                                .toList())
-                        .all())
-                .entrySet()
-                .stream()
-                .filter(topic -> StreamsTopics.isPurged(topic.getKey().name())
-                        || has(topic.getValue(), TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT)
-                        || has(topic.getValue(), TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG, "true"))
-                .map(topic -> topic.getKey().name())
+    static Set<String> growing(Admin admin, Set<String> topics) {
+        AdminConfigs destination = new AdminConfigs(() -> CompletableFuture.completedFuture(admin));
+        return LogScanner.response(Journal.DESTINATION, destination.read(topics)).entrySet().stream()
+                .filter(topic -> grows(topic.getKey(), topic.getValue()))
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
-    private static boolean has(Config config, String key, String text) {
-        return Optional.ofNullable(config.get(key))
-                .map(ConfigEntry::value)
-                .filter(value -> value.contains(text))
-                .isPresent();
+    private static boolean grows(String topic, ConfigAnswer response) {
+        ConfigRefusal refusal = response.refusal();
+        if (refusal != null && refusal.kind() != ConfigRefusal.Kind.MISSING) {
+            throw new NoAnswerException(
+                    "the configs of topic " + topic + " cannot be read on the destination: " + refusal.text());
+        }
+        TopicConfigs configs = response.configs();
+        return configs != null
+                && (StreamsTopics.isPurged(topic)
+                        || configs.isCompacted()
+                        || configs.isTrue(TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG));
     }
 
     private static <T> T response(KafkaFuture<T> response) {

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.testkit.fault.ConfigsAdmin;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.junit.jupiter.api.Test;
+
+class MinInSyncTest {
+    private final Admin admin = ConfigsAdmin.of(topic -> switch (topic) {
+        case "denied" -> throw new TopicAuthorizationException("Topic authorization failed.");
+        default -> Map.of("min.insync.replicas", "2");
+    });
+
+    @Test
+    void moreTopicsThanFitIntoOneResponseAreRead() {
+        List<String> topics = IntStream.rangeClosed(0, ConfigsAdmin.MAX_TOPICS)
+                .mapToObj(number -> "topic-" + number)
+                .toList();
+        assertThat(MinInSync.read(admin, topics).values()).hasSameSizeAs(topics).allMatch(minimum -> minimum == 2);
+    }
+
+    @Test
+    void aTopicWhoseConfigsCannotBeReadIsLeftOut() {
+        assertThat(MinInSync.read(admin, List.of("denied", "orders"))).isEqualTo(Map.of("orders", 2));
+    }
+}
