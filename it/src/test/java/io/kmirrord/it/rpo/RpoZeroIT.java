@@ -13,11 +13,13 @@ import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.ToolRun;
+import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.BeforeAll;
@@ -201,20 +203,52 @@ final class RpoZeroIT {
         pair.on("west", "rpo set east" + ZERO);
         try (WriteLedger ledger = new WriteLedger(pair.sites().cluster("east"), "payments", 2)) {
             ledger.awaitProgress();
-            assertThat(pair.on("west", "failover east --yes")
-                            .at("/details/RPO limit 0 s")
-                            .asText())
-                    .isEqualTo("payments");
-            assertThat(pair.write("west", "payments")).isEqualTo(ACCEPTED);
-            ledger.offer(6);
-            String loss = pair.on("west", "plan failback east")
-                    .at("/details/records to truncate")
-                    .asText("0");
-            assertThat(Long.parseLong(loss)).isPositive();
-            // The failback ends the limit while the producer still retries the batches that it truncates.
-            pair.on("west", "failback east --yes --active west --confirm-loss " + loss);
-            assertThat(ledger.finish()).isNotEmpty();
-            assertThat(ledger.lost(pair.west())).isEmpty();
+            failOver("west");
+            // Nothing is truncated if the request that waits for its confirmation was replicated before the stop.
+            failBack("west", ledger);
         }
+    }
+
+    @Test
+    @Order(5)
+    void aFailbackTruncatesBatchesThatTheProducerStillRetries() {
+        pair.on("east", "rpo set west" + ZERO);
+        try (WriteLedger ledger = new WriteLedger(pair.west(), "payments", 2)) {
+            ledger.awaitProgress();
+            try {
+                ledger.betweenRequests(pair::cut);
+                failOver("east");
+            } finally {
+                pair.heal();
+            }
+            assertThat(failBack("east", ledger)).isPositive();
+        }
+    }
+
+    private static void failOver(String active) {
+        assertThat(pair.on(active, "failover " + TwoSites.other(active) + " --yes")
+                        .at("/details/RPO limit 0 s")
+                        .asText())
+                .isEqualTo("payments");
+        assertThat(pair.write(active, "payments")).isEqualTo(ACCEPTED);
+    }
+
+    /** Returns the number of truncated records, none of which was acknowledged. */
+    private static long failBack(String active, WriteLedger ledger) {
+        String former = TwoSites.other(active);
+        ledger.offer(6);
+        Map<String, String> kept = Committed.read(pair.sites().cluster(active), "payments");
+        long loss = Committed.read(pair.sites().cluster(former), "payments").entrySet().stream()
+                .filter(one -> !one.getValue().equals(kept.get(one.getKey())))
+                .count();
+        assertThat(pair.on(active, "plan failback " + former)
+                        .at("/details/records to truncate")
+                        .asText())
+                .isEqualTo(Long.toString(loss));
+        // The failback ends the limit while the producer still retries.
+        pair.on(active, "failback " + former + " --yes --active " + active + " --confirm-loss " + loss);
+        assertThat(ledger.finish()).isNotEmpty();
+        assertThat(ledger.lost(pair.sites().cluster(active))).isEmpty();
+        return loss;
     }
 }

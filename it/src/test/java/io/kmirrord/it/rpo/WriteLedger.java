@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -63,6 +64,17 @@ public final class WriteLedger implements AutoCloseable {
 
     void growTo(int count) {
         partitions = count;
+    }
+
+    /** Runs an action while no request is in flight, so that it precedes the append of the next one. Blocks. */
+    void betweenRequests(Runnable action) {
+        CompletableFuture.runAsync(
+                        () -> {
+                            producer.flush();
+                            action.run();
+                        },
+                        timer)
+                .join();
     }
 
     /** Returns when the records of that many seconds have been sent, whether or not they are accepted. */
