@@ -33,6 +33,7 @@ public final class FakeDestination implements DestinationAccess {
     private Set<Integer> silent = Set.of();
     private int defaultReplicas = 1;
     private Consumer<Topic> deleted = topic -> {};
+    private Runnable beforeDescribe = () -> {};
     private CompletableFuture<Void> deletionResponse = CompletableFuture.completedFuture(null);
 
     public synchronized void nodes(Set<Integer> registered, Set<Integer> voters) {
@@ -117,8 +118,14 @@ public final class FakeDestination implements DestinationAccess {
         return CompletableFuture.completedFuture(names);
     }
 
+    /** Runs an action at the start of each {@link #describe}, on its thread. */
+    public synchronized void beforeDescribe(Runnable action) {
+        beforeDescribe = action;
+    }
+
     @Override
     public synchronized CompletableFuture<Described> describe(Set<String> names) {
+        beforeDescribe.run();
         Map<String, Topic> found = new HashMap<>(topics);
         found.keySet().retainAll(names);
         Map<String, String> secret = new HashMap<>(unreadable);

@@ -114,7 +114,15 @@ public final class DiscoveryJob {
             }
         }
         claims.retries().problems().forEach((topic, why) -> {
-            if (facts.own().containsKey(topic)) {
+            DesiredTopic own = facts.own().get(topic);
+            if (own == null) {
+                return;
+            }
+            if (own.topicId() != null && facts.withState().contains(own.topicId())) {
+                // A creation whose response was lost can have succeeded. If the topic is gone again, the plan reports
+                // that.
+                claims.retries().created(topic);
+            } else {
                 notes.topic(topic, new Refusal(RefusalCode.NOT_CREATED, why));
             }
         });

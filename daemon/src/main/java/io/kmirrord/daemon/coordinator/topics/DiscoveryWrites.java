@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +55,36 @@ record DiscoveryWrites(
             return new DiscoveryJob.Found(List.of(), List.of(), stopped, List.of());
         }
         List<String> grown = grow();
-        return new DiscoveryJob.Found(start(create), grown, stopped, List.of());
+        return new DiscoveryJob.Found(start(withoutDeleted(create)), grown, stopped, List.of());
+    }
+
+    /**
+     * Returns the topics that still have no partition state, and reports the others as deleted. The plan's states were read before
+     * the destination's topics, and not to their end, so they can miss a topic that started shortly before its deletion.
+     */
+    private List<SourceTopic> withoutDeleted(List<SourceTopic> absent) {
+        if (absent.isEmpty()) {
+            return absent;
+        }
+        Set<UUID> withState;
+        try {
+            withState = calls.state()
+                    .read(view -> MirrorFacts.read(view, calls.mirror(), calls.nowMs()))
+                    .map(MirrorFacts::withState)
+                    .orElse(Set.of());
+        } catch (NoAnswerException e) {
+            notWritten(e);
+            return List.of();
+        }
+        List<SourceTopic> create = new ArrayList<>();
+        for (SourceTopic topic : absent) {
+            if (withState.contains(topic.id())) {
+                notes.topic(topic.name(), TopicIdentity.deleted(topic.name(), false));
+            } else {
+                create.add(topic);
+            }
+        }
+        return create;
     }
 
     private List<String> stop() {

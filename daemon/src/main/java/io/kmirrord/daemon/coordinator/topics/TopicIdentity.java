@@ -63,7 +63,7 @@ public final class TopicIdentity {
                         + "exclude it. Only if no application uses the destination's topic and its records are not needed, delete that topic and start it again");
     }
 
-    private static Refusal deleted(String topic, boolean stopped) {
+    static Refusal deleted(String topic, boolean stopped) {
         return new Refusal(
                 RefusalCode.DELETED_AT_DESTINATION,
                 "topic '" + topic

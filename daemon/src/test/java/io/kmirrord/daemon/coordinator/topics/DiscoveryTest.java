@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -121,6 +122,44 @@ final class DiscoveryTest {
         site.clock.addAndGet(600_000);
         awaitReported();
         assertThat(site.destination.partitions("b")).isEqualTo(1);
+    }
+
+    @Test
+    void aTopicThatStartsAndIsDeletedDuringOneDiscoveryIsNotRecreated() {
+        site.destination.topic("b", B, 1);
+        site.states.desired("m", "b", B, 7, 0, Desired.MIRRORING);
+        site.source.topic("b", B, 1);
+        assertThat(sync("s1").done()).isTrue();
+        AtomicBoolean deleted = new AtomicBoolean();
+        site.destination.beforeDescribe(() -> {
+            // Other jobs describe topics too, but only the discovery has read the states just before.
+            if (Thread.currentThread().getName().equals("kmirrord-topics-m") && !deleted.getAndSet(true)) {
+                site.states.state("m", "b", B, 0, 7, StateName.MIRRORING);
+                site.destination.delete("b");
+            }
+        });
+        awaitReported("DELETED_AT_DESTINATION");
+        assertThat(site.destination.partitions("b")).isZero();
+    }
+
+    @Test
+    void aFailedCreationThatTookEffectIsNoLongerReported() {
+        site.controller.refuse("timed out");
+        site.source.topic("b", B, 1);
+        awaitReported("NOT_CREATED");
+        site.destination.topic("b", B, 1);
+        site.states.state("m", "b", B, 0, 7, StateName.MIRRORING);
+        awaitReported();
+    }
+
+    @Test
+    void aFailedCreationDoesNotHideThatTheTopicWasReplaced() {
+        site.controller.refuse("timed out");
+        site.source.topic("b", B, 1);
+        awaitReported("NOT_CREATED");
+        site.states.state("m", "b", B, 0, 7, StateName.MIRRORING);
+        site.destination.topic("b", new UUID(9, 9), 1);
+        awaitReported("EXISTS_AT_DESTINATION");
     }
 
     @Test
