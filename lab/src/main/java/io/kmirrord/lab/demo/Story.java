@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -71,6 +72,12 @@ final class Story {
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
+            // A new partition accepts any sequence. If it rejects the first batch and then accepts the second, the
+            // first fails for good.
+            if (!Poll.until(timeout, () -> isServed(admin))) {
+                throw new CliException(
+                        ExitCode.TIMEOUT, TOPIC + " had no leaders on the source within " + timeout.toSeconds() + " s");
+            }
         }
         write(site.source(), 1_000, "before-");
         onDestination("start", "");
@@ -78,6 +85,19 @@ final class Story {
             throw new CliException(
                     ExitCode.TIMEOUT, TOPIC + " was not replicated within " + timeout.toSeconds() + " s");
         }
+    }
+
+    private static boolean isServed(Admin admin) {
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            ends.put(new TopicPartition(TOPIC, partition), OffsetSpec.latest());
+        }
+        return admin.listOffsets(ends)
+                .all()
+                .toCompletionStage()
+                .handle((offsets, error) -> error == null)
+                .toCompletableFuture()
+                .join();
     }
 
     private void failOver() {
