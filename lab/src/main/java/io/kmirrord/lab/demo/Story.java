@@ -73,7 +73,7 @@ final class Story {
                     .toCompletableFuture()
                     .join();
             // A new partition accepts any sequence. If it rejects the first batch and then accepts the second, the
-            // first fails for good.
+            // first is out of order on every retry.
             if (!Poll.until(timeout, () -> isServed(admin))) {
                 throw new CliException(
                         ExitCode.TIMEOUT, TOPIC + " had no leaders on the source within " + timeout.toSeconds() + " s");
