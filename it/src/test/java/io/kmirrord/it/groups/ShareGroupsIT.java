@@ -15,6 +15,7 @@ import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -62,27 +63,35 @@ class ShareGroupsIT {
                 .isTrue();
     }
 
+    private static Set<Long> receive(KafkaShareConsumer<byte[], byte[]> consumer, int count) {
+        Set<Long> offsets = new TreeSet<>();
+        assertThat(Poll.until(SOON, () -> {
+                    consumer.poll(Duration.ofMillis(100)).forEach(record -> offsets.add(record.offset()));
+                    return offsets.size() >= count;
+                }))
+                .as(() -> offsets.size() + " of " + count + " records were received")
+                .isTrue();
+        return offsets;
+    }
+
+    private static void acknowledge(KafkaShareConsumer<byte[], byte[]> consumer, int count) {
+        assertThat(receive(consumer, count)).hasSize(count);
+        assertThat(consumer.commitSync(SOON).values()).containsExactly(Optional.empty());
+    }
+
     @Test
     void aGroupGoesOnHereWithoutALossAndFollowsBothWays() {
         TopicPartition partition = mirrored("shared");
         there.fromTheBeginning("g");
         try (KafkaShareConsumer<byte[], byte[]> consumer = there.consumer("g", "shared")) {
-            Set<Long> given = new TreeSet<>();
-            assertThat(Poll.until(SOON, () -> {
-                        consumer.poll(Duration.ofMillis(100)).forEach(record -> given.add(record.offset()));
-                        return given.size() == RECORDS;
-                    }))
-                    .as(() -> given.size() + " records were given")
-                    .isTrue();
-            // What is recorded of a start is that of before the acknowledgement that is recorded with it.
+            // Kafka stores each acknowledgement with the start offset from before it. If the consumer merged both into
+            // one request, the stored start offset would stay 0.
+            acknowledge(consumer, RECORDS);
             Records.write(fixture.source(), partition, MORE, 10);
-            assertThat(Poll.until(SOON, () -> {
-                        consumer.poll(Duration.ofMillis(100));
-                        return there.start("g", partition) > 0;
-                    }))
-                    .isTrue();
+            acknowledge(consumer, MORE);
         }
         long start = there.start("g", partition);
+        assertThat(start).isGreaterThanOrEqualTo(RECORDS);
         awaitStart("g", partition, start);
         there.set("g", partition, 300);
         awaitStart("g", partition, 300);
@@ -91,14 +100,9 @@ class ShareGroupsIT {
         fixture.mirrors().request(fixture.mirror(), List.of("shared"), Desired.STOPPED);
         fixture.mirrors().awaitState(fixture.mirror(), "shared", 1, StateName.STOPPED, SOON);
         there.set("g", partition, 100);
-        Set<Long> read = new TreeSet<>();
+        Set<Long> read;
         try (KafkaShareConsumer<byte[], byte[]> consumer = here.consumer("g", "shared")) {
-            assertThat(Poll.until(SOON, () -> {
-                        consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.offset()));
-                        return read.size() >= RECORDS + MORE - 700;
-                    }))
-                    .as(() -> read.size() + " records were read")
-                    .isTrue();
+            read = receive(consumer, RECORDS + MORE - 700);
         }
         assertThat(read).first().isEqualTo(700L);
         assertThat(read).hasSize(RECORDS + MORE - 700);
