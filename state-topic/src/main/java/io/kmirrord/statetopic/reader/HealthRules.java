@@ -2,7 +2,9 @@
 package io.kmirrord.statetopic.reader;
 
 import io.kmirrord.statetopic.Health;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -180,10 +182,16 @@ final class HealthRules {
                 (wait.end() < 0 ? silent : unread).add(partition);
             }
         }
-        return silent.isEmpty() && unread.isEmpty()
+        List<String> reasons = new ArrayList<>();
+        if (!silent.isEmpty()) {
+            reasons.add("partitions " + silent + " are not responding");
+        }
+        if (!unread.isEmpty()) {
+            reasons.add("partitions " + unread + " have not been read to their end");
+        }
+        return reasons.isEmpty()
                 ? ""
-                : "topic " + topic + " has not been fully readable for more than " + patienceMs / 1_000
-                        + " s: partitions " + silent + " are not responding, and partitions " + unread
-                        + " have not been read to their end. Check their leaders, and check for open transactions";
+                : "topic " + topic + " has not been fully readable for more than " + patienceMs / 1_000 + " s: "
+                        + String.join(", and ", reasons) + ". Check their leaders, and check for open transactions";
     }
 }

@@ -118,7 +118,7 @@ final class HealthRulesTest {
         assertThat(judge.judge(silent, PATIENCE_MS)).isEqualTo(Health.HEALTHY);
         Health health = judge.judge(silent, PATIENCE_MS + 1);
         assertThat(health.state()).isEqualTo(State.UNREACHABLE);
-        assertThat(health.text()).contains("partitions [1] are not responding");
+        assertThat(health.text()).contains("partitions [1] are not responding").doesNotContain("[]");
         assertThat(judge.judge(well(5, 5), PATIENCE_MS + 2)).isEqualTo(Health.HEALTHY);
         assertThat(judge.judge(silent, PATIENCE_MS + 3)).as("counts anew").isEqualTo(Health.HEALTHY);
     }
@@ -126,7 +126,9 @@ final class HealthRulesTest {
     @Test
     void aPartitionThatIsNotReadToWhereItEndedIsNoticed() {
         assertThat(judge.judge(well(5, 9), 0)).isEqualTo(Health.HEALTHY);
-        assertThat(judge.judge(well(8, 20), PATIENCE_MS + 1).text()).contains("partitions [0] have not been read");
+        assertThat(judge.judge(well(8, 20), PATIENCE_MS + 1).text())
+                .contains("partitions [0] have not been read")
+                .doesNotContain("[]");
     }
 
     @Test
