@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Volume;
+import io.kmirrord.testkit.cluster.NewTopics;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
 import java.net.URI;
@@ -122,9 +123,7 @@ final class ImagesIT {
 
     private static Set<String> write(String bootstrap) throws ExecutionException, InterruptedException {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
-            admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 1)))
-                    .all()
-                    .get();
+            NewTopics.create(admin, Duration.ofMinutes(1), new NewTopic(TOPIC, PARTITIONS, (short) 1));
         }
         Set<String> written = new ConcurrentSkipListSet<>();
         try (var producer = new KafkaProducer<>(

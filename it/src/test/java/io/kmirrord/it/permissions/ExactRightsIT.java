@@ -15,6 +15,7 @@ import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.NewTopics;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
@@ -72,9 +73,10 @@ class ExactRightsIT {
     }
 
     private static void create(SecuredSource source, String topic) {
-        answer(source.admin()
-                .createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(Map.of("compression.type", "lz4"))))
-                .all());
+        NewTopics.create(
+                source.admin(),
+                Duration.ofMinutes(1),
+                new NewTopic(topic, 1, (short) 1).configs(Map.of("compression.type", "lz4")));
         source.write(topic, 0, 100);
         commit(source, new TopicPartition(topic, 0), 40);
         source.put(read(topic));

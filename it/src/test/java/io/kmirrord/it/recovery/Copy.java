@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.it.fixture.Equality;
 import io.kmirrord.it.fixture.MirrorFixture;
+import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.compare.ClusterReader;
 import io.kmirrord.testkit.compare.Offsets;
 import io.kmirrord.testkit.process.Poll;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
@@ -53,13 +53,10 @@ final class Copy implements AutoCloseable {
      * @param perPartition records per second that each partition gets at most, half of them in transactions
      */
     static Copy start(MirrorFixture fixture, String topic, int partitions, int perPartition) throws Exception {
-        try (var admin = fixture.source().admin()) {
-            NewTopic plan = new NewTopic(topic, partitions, (short) 2)
-                    .configs(Map.of("retention.ms", "-1", "segment.bytes", "4194304"));
-            admin.createTopics(List.of(plan)).all().get();
-        } catch (ExecutionException e) {
-            throw new AssertionError("Topic " + topic + " was not created at the source", e);
-        }
+        Records.create(
+                fixture.source(),
+                new NewTopic(topic, partitions, (short) 2)
+                        .configs(Map.of("retention.ms", "-1", "segment.bytes", "4194304")));
         int rate = partitions * perPartition;
         List<ContinuousLoad> loads = Stream.of(
                         new LoadSpec(topic, partitions, 1, rate / 2, VALUE_BYTES, 0),

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.year;
 
-import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.it.fixture.Committed;
+import io.kmirrord.testkit.cluster.NewTopics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,20 +39,19 @@ final class SteadyLoad implements AutoCloseable {
     private Runnable stop = () -> {};
 
     static void createTopics(AgingSite site) {
-        answer(site.admin()
-                .createTopics(List.of(
-                        new NewTopic(TOPIC, PARTITIONS, (short) 1),
-                        new NewTopic(EXPIRING, 1, (short) 1)
-                                .configs(Map.of("segment.ms", "20000", "retention.ms", "120000")),
-                        new NewTopic(COMPACTED, 1, (short) 1)
-                                .configs(Map.of(
-                                        "segment.ms",
-                                        "20000",
-                                        "cleanup.policy",
-                                        "compact",
-                                        "min.compaction.lag.ms",
-                                        "120000"))))
-                .all());
+        NewTopics.create(
+                site.admin(),
+                YearIT.SOON,
+                new NewTopic(TOPIC, PARTITIONS, (short) 1),
+                new NewTopic(EXPIRING, 1, (short) 1).configs(Map.of("segment.ms", "20000", "retention.ms", "120000")),
+                new NewTopic(COMPACTED, 1, (short) 1)
+                        .configs(Map.of(
+                                "segment.ms",
+                                "20000",
+                                "cleanup.policy",
+                                "compact",
+                                "min.compaction.lag.ms",
+                                "120000")));
     }
 
     /** Restarts the producer on a cluster, and returns once that has acknowledged the records of a second. */

@@ -9,6 +9,7 @@ import io.kmirrord.lab.site.ReversibleSite;
 import io.kmirrord.lab.site.Site;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.cluster.NewTopics;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,10 +26,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Utils;
@@ -67,17 +68,9 @@ final class Story {
     private void mirror() {
         try (Admin admin = Admin.create(site.application(site.source()))) {
             short replicas = (short) Math.min(3, site.source().brokers().size());
-            admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, replicas)))
-                    .all()
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .join();
-            // A new partition accepts any sequence. If it rejects the first batch and then accepts the second, the
-            // first is out of order on every retry.
-            if (!Poll.until(timeout, () -> isServed(admin))) {
-                throw new CliException(
-                        ExitCode.TIMEOUT, TOPIC + " had no leaders on the source within " + timeout.toSeconds() + " s");
-            }
+            NewTopics.create(admin, timeout, new NewTopic(TOPIC, PARTITIONS, replicas));
+        } catch (TimeoutException e) {
+            throw new CliException(ExitCode.TIMEOUT, "cannot write to the source: " + e.getMessage(), e);
         }
         write(site.source(), 1_000, "before-");
         onDestination("start", "");
@@ -85,19 +78,6 @@ final class Story {
             throw new CliException(
                     ExitCode.TIMEOUT, TOPIC + " was not replicated within " + timeout.toSeconds() + " s");
         }
-    }
-
-    private static boolean isServed(Admin admin) {
-        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
-        for (int partition = 0; partition < PARTITIONS; partition++) {
-            ends.put(new TopicPartition(TOPIC, partition), OffsetSpec.latest());
-        }
-        return admin.listOffsets(ends)
-                .all()
-                .toCompletionStage()
-                .handle((offsets, error) -> error == null)
-                .toCompletableFuture()
-                .join();
     }
 
     private void failOver() {

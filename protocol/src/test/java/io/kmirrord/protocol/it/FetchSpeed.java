@@ -18,12 +18,14 @@ import io.kmirrord.protocol.client.NettyWireClient;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.protocol.security.KafkaSecurity;
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.NewTopics;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.SecuredListeners;
 import io.kmirrord.testkit.security.SecuredListeners.Listener;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,9 +73,7 @@ public final class FetchSpeed {
 
     private static void write(KafkaCluster cluster) throws Exception {
         try (var admin = cluster.admin()) {
-            admin.createTopics(List.of(new NewTopic("speed", PARTITIONS, (short) 1)))
-                    .all()
-                    .get();
+            NewTopics.create(admin, Duration.ofMinutes(1), new NewTopic("speed", PARTITIONS, (short) 1));
         }
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", cluster.bootstrapServers(), "batch.size", 500_000, "linger.ms", 50);
