@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The overlay of docs/kubernetes.md.
+# The overlay of docs/deploy/kubernetes.md.
 resources:
   - kafka.yaml
   - ../../../kubernetes/apply

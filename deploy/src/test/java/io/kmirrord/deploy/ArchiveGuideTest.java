@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class ArchiveGuideTest {
     @Test
     void theDaemonAcceptsTheSettings() throws Exception {
-        String guide = Files.readString(Path.of("..", "docs", "install.md"));
+        String guide = Files.readString(Path.of("..", "docs", "start", "install.md"));
         Map<String, String> settings = guide.substring(guide.indexOf("```ini"))
                 .lines()
                 .skip(1)

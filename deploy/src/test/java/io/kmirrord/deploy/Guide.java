@@ -58,8 +58,9 @@ final class Guide {
             Path settings = at.host().path("/etc/kmirrord/main.properties");
             Files.writeString(settings, Files.readString(settings) + "\nhttp.listen=" + at.address() + ":9464\n");
         };
-        new Guide(at.host(), exchanged, pages)
-                .follow("install.md", Map.of("systemctl enable --now kmirrord@main", port));
+        // The manuals of 0.4.0 and earlier have no start/ directory.
+        String page = Files.isDirectory(pages.resolve("start")) ? "start/install.md" : "install.md";
+        new Guide(at.host(), exchanged, pages).follow(page, Map.of("systemctl enable --now kmirrord@main", port));
         at.awaitServing();
     }
 

@@ -39,7 +39,7 @@ final class GuidesIT {
             }
             Guide.install(east, false);
             Guide operator = new Guide(east.host(), false);
-            operator.follow("runbooks/first-mirror.md", Map.of());
+            operator.follow("start/first-mirror.md", Map.of());
             east.awaitSame(west, TOPIC);
 
             Guide.Event drill = () -> east.write(FIRST, 5, "drill");

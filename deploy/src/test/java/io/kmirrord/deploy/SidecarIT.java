@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Follows docs/kubernetes.md on a real kubelet: adds the sidecar to three running brokers, and operates a mirror. */
+/** Follows docs/deploy/kubernetes.md on a real kubelet: adds the sidecar to three running brokers, and operates a mirror. */
 @Tag("kubelet")
 @Timeout(3600)
 final class SidecarIT {

@@ -26,7 +26,7 @@ final class Strimzi {
 
     /** Returns the first YAML block below a heading of the Kubernetes guide. */
     static JsonNode documented(String heading) throws IOException {
-        String guide = Files.readString(Path.of("..", "docs", "kubernetes.md"));
+        String guide = Files.readString(Path.of("..", "docs", "deploy", "kubernetes.md"));
         Matcher block = YAML_BLOCK.matcher(guide);
         if (!block.find(guide.indexOf("# " + heading + "\n"))) {
             throw new AssertionError("no YAML below the heading " + heading);

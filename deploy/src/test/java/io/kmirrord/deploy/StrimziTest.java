@@ -24,7 +24,8 @@ final class StrimziTest {
     /** A permission that only kafka-acls.sh grants would last until the next reconciliation. */
     @Test
     void theKafkaUserDeclaresEveryPermissionOfTheDaemons() throws IOException {
-        String guide = Files.readString(Path.of("..", "docs", "security.md")).replace("orders-", "orders");
+        String guide =
+                Files.readString(Path.of("..", "docs", "deploy", "security.md")).replace("orders-", "orders");
         assertThat(Strimzi.acls(resource("user.yaml", "KafkaUser", "kmirrord")))
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(AclCommands.parse(guide).stream()

@@ -72,7 +72,7 @@ final class JournalIT {
         source = both.source();
         site = both.site();
         destination = CLUSTERS.manage(new Places(site.cluster()));
-        String guide = Files.readString(Path.of("../docs/consistent-failover.md"))
+        String guide = Files.readString(Path.of("../docs/protect/consistent-failover.md"))
                 .replaceAll("User:[a-z-]+", "User:ANONYMOUS");
         AclBinding[] topics = AclCommands.parse(guide).stream()
                 .filter(acl -> acl.pattern().resourceType() == ResourceType.TOPIC)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The security guide has the rights that the demo and the tests of rights use, in its commands and in its table. */
 final class SecurityGuideTest {
     private static final Path GUIDE =
-            Path.of("../docs/security.md").toAbsolutePath().normalize();
+            Path.of("../docs/deploy/security.md").toAbsolutePath().normalize();
     private static final Map<String, String> ROLES = Map.of(
             "User:kmirrord", "daemons",
             "User:mirror-operator", "operators",

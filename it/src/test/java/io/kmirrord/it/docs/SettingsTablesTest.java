@@ -23,12 +23,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The tables of settings in the guides are generated, or name the keys that there are, with the defaults that hold. */
 final class SettingsTablesTest {
     private static final Path DOCS = Path.of("../docs").toAbsolutePath().normalize();
     private static final Pattern ROW = Pattern.compile("^\\| `([a-z.]+)` \\| (?:`([^`]*)`)?");
+    private static final Pattern LINKED_PAGE = Pattern.compile("(?<=]\\()[^)#]+");
     private static final Map<String, String> REQUIRED =
             Map.of("bootstrap.servers", "127.0.0.1:9092", "bridge.socket", "/tmp/s");
 
@@ -38,13 +40,21 @@ final class SettingsTablesTest {
         check("reference/daemon-settings.md", "DaemonSetting", DaemonSetting.TABLE);
     }
 
+    /** A description links to a guide by its file name, and to any other page by its path below docs/. */
+    private static String locate(String page) {
+        return Stream.of("start", "deploy", "operate", "applications", "protect")
+                .map(directory -> directory + "/" + page)
+                .filter(path -> Files.exists(DOCS.resolve(path)))
+                .findFirst()
+                .orElse(page);
+    }
+
     private static void check(String guide, String type, SettingsTable table) throws IOException {
         StringBuilder rows = new StringBuilder("| setting | default | accepted | meaning |\n|---|---|---|---|\n");
         for (Setting<?> row : table.rows()) {
             String byDefault = row.byDefault().isEmpty() ? "" : "`" + row.byDefault() + "` ";
             String accepted = row.accepted().isEmpty() ? "" : row.accepted() + " ";
-            // Links in descriptions are relative to docs/, one level above the reference pages.
-            String meaning = row.meaning().replace("](", "](../");
+            String meaning = LINKED_PAGE.matcher(row.meaning()).replaceAll(page -> "../" + locate(page.group()));
             rows.append("| `%s` | %s| %s| %s |%n".formatted(row.key(), byDefault, accepted, meaning));
         }
         Golden.checkPart(

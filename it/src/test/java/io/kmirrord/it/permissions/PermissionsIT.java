@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PermissionsIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Path GUIDE =
-            Path.of("../docs/security.md").toAbsolutePath().normalize();
+            Path.of("../docs/deploy/security.md").toAbsolutePath().normalize();
     private static final Pattern ROW =
             Pattern.compile("^\\| ([A-Z_]+) \\| ([^|]+) \\| [^|]+ \\| [^|]*?([A-Z_]+)[^A-Z|]*\\|$");
     private static final String PACER = "pacer";

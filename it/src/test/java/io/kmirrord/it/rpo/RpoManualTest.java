@@ -37,6 +37,6 @@ final class RpoManualTest {
     @Test
     void theSecurityPagesSayWhoCanConfirm() throws IOException {
         assertThat(page("SECURITY.md")).containsPattern("confirmations for RPO limits.*client listeners");
-        assertThat(page("docs/security.md")).containsPattern("confirm .* on any listener, without an ACL");
+        assertThat(page("docs/deploy/security.md")).containsPattern("confirm .* on any listener, without an ACL");
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The commands of docs/enforced-rpo.md, on the oldest and the newest Kafka. The tests build on each other. */
+/** The commands of docs/protect/enforced-rpo.md, on the oldest and the newest Kafka. The tests build on each other. */
 @Tag("rpo")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class RpoRunbookIT {

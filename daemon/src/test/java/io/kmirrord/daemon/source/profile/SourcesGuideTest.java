@@ -35,7 +35,7 @@ final class SourcesGuideTest {
 
     @Test
     void theTableHasTheKeysOfTheCode() throws IOException {
-        Set<String> table = ROW.matcher(Files.readString(Path.of("..", "docs", "sources.md")))
+        Set<String> table = ROW.matcher(Files.readString(Path.of("..", "docs", "deploy", "sources.md")))
                 .results()
                 .map(row -> row.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -57,7 +57,7 @@ final class SourcesGuideTest {
 
     @Test
     void everyHostedSourceHasASampleThatIsAProfile() throws Exception {
-        String page = Files.readString(Path.of("..", "docs", "hosted-sources.md"));
+        String page = Files.readString(Path.of("..", "docs", "deploy", "hosted-sources.md"));
         ProfileFolder folder = new ProfileFolder(dir);
         CertificateAuthority authority = CertificateAuthority.create(dir.resolve("ca"));
         folder.secret("ca.pem", Files.readString(authority.trustPem()));
