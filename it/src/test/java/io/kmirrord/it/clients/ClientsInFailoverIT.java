@@ -62,7 +62,7 @@ final class ClientsInFailoverIT {
         });
     }
 
-    /** Follows docs/clients.md#kafka-streams. */
+    /** Follows docs/applications/streams.md. */
     private static void reset(Client client) throws Exception {
         ToolRun run = ToolRun.main(
                 KafkaClassPath.tools(Versions.DEFAULT),
