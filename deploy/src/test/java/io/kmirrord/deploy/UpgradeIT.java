@@ -40,7 +40,8 @@ final class UpgradeIT {
             strings = {
                 "f57735e0a4e5a3854c9346ad603b8cb17ee49309",
                 "e9b468cbff1ca7d9077cb6257543834b6df16d7f",
-                "bea5797e4ae22e657451433a9d4ae91cbbdd154b"
+                "bea5797e4ae22e657451433a9d4ae91cbbdd154b",
+                "f10ab2653e1a76657ac8cb08bd585633b913cfc7"
             })
     @Timeout(1800)
     void noRecordIsLostWhilePackagesComeAndGo(String release) throws Exception {

@@ -50,6 +50,7 @@ final class UpgradeIT {
     private static final String WITH_PROFILES = "f57735e0a4e5a3854c9346ad603b8cb17ee49309";
     private static final String WITH_JOURNALS = "e9b468cbff1ca7d9077cb6257543834b6df16d7f";
     private static final String WITH_RPO_LIMITS = "bea5797e4ae22e657451433a9d4ae91cbbdd154b";
+    private static final String WITH_OFFSET_GAPS = "f10ab2653e1a76657ac8cb08bd585633b913cfc7";
     private static final String PREFIX = "west.";
     private static final String MIRROR = "west";
     private static final String REJECTED = "Mirror forged cannot replicate";
@@ -128,17 +129,28 @@ final class UpgradeIT {
         }
     }
 
-    /** The destination of the limit is upgraded before its source. */
     @Test
     @Timeout(1500)
     void anRpoLimitAJournalAndAHoldOutlastTheUpgradeOfBothClusters() throws Exception {
-        Release former = Release.released(WITH_RPO_LIMITS);
+        upgradeBothClusters(WITH_RPO_LIMITS, "refunds", false);
+    }
+
+    @Test
+    @Timeout(1500)
+    void anOffsetGapAnUnmarkedStopAndAReceiptAlsoOutlastTheUpgrade() throws Exception {
+        upgradeBothClusters(WITH_OFFSET_GAPS, "returns", true);
+    }
+
+    /** The destination of the limit is upgraded before its source. */
+    private static void upgradeBothClusters(String commit, String topic, boolean withStoppedMirror) throws Exception {
+        Release former = Release.released(commit);
+        String name = commit.substring(0, 8);
         KafkaCluster north =
-                CLUSTERS.start("north-of-bea5797e", KafkaCluster.builder().brokers(1));
-        try (UpgradedSite south = new UpgradedSite(CLUSTERS, "south-of-bea5797e", former, Map.of(), 1);
+                CLUSTERS.start("north-of-" + name, KafkaCluster.builder().brokers(1));
+        try (UpgradedSite south = new UpgradedSite(CLUSTERS, "south-of-" + name, former, Map.of(), 1);
                 UpgradedSite site = new UpgradedSite(
                         CLUSTERS,
-                        "from-bea5797e",
+                        "from-" + name,
                         former,
                         Map.of(
                                 "west",
@@ -152,10 +164,11 @@ final class UpgradeIT {
             LimitedSource limited = new LimitedSource(south, site);
             limited.limit();
             HeldTopic held = HeldTopic.create(site);
+            StoppedMirror stopped = withStoppedMirror ? StoppedMirror.create(source, site, former) : null;
 
-            try (ContinuousLoad load = replicate(site, "refunds", "west")) {
-                upgrade(site, "refunds", "ok");
-                failOver(site, "refunds", load.stop(), "--yes");
+            try (ContinuousLoad load = replicate(site, topic, "west")) {
+                upgrade(site, topic, "ok");
+                failOver(site, topic, load.stop(), "--yes");
             }
             limited.upgrade();
 
@@ -164,6 +177,10 @@ final class UpgradeIT {
             held.release();
             succeeds(site, List.of("failover", "north", "--consistent", "--yes"));
             audit(site, journaled.spec().topic(), journaled);
+            if (stopped != null) {
+                stopped.requireSameResultOfARetry();
+                stopped.requireCountedClientWrites();
+            }
         }
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.releases;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.bridge.kafka.ops.OperationSettings;
 import io.kmirrord.bridge.server.ServerConfig;
 import io.kmirrord.cli.io.CliError;
@@ -47,11 +49,13 @@ final class Inventory {
             Map.entry("diff", REPORT + "DiffReport"),
             Map.entry("error", REPORT + "ErrorReport"),
             Map.entry("explain", REPORT + "Explanation"),
+            Map.entry("failback", REPORT + "FailbackReport"),
             Map.entry("history", REPORT + "HistoryReport"),
             Map.entry("lag", REPORT + "LagReport"),
             Map.entry("list", REPORT + "ListReport"),
             Map.entry("migrate-mm2", REPORT + "MigrationReport"),
             Map.entry("plan", REPORT + "PlanReport"),
+            Map.entry("recovery-point", REPORT + "RecoveryPointReport"),
             Map.entry("salvage-export", REPORT + "SalvageExportReport"),
             Map.entry("salvage-list", REPORT + "SalvageListReport"),
             Map.entry("salvage-prune", REPORT + "PruneReport"),
@@ -86,6 +90,7 @@ final class Inventory {
         inventory.tables();
         inventory.settings();
         inventory.monitoring();
+        inventory.adminApi();
         return inventory.items;
     }
 
@@ -162,6 +167,25 @@ final class Inventory {
             metric.labels().forEach(label -> items.add("metric " + metric.exposedName() + " label " + label));
         }
         matches("daemon", ROUTE, "route ");
+    }
+
+    /** OpenApiTest keeps this document equal to what the server accepts. */
+    private void adminApi() throws IOException {
+        JsonNode api = new ObjectMapper()
+                .readTree(repository.resolve("docs/reference/openapi.json").toFile());
+        for (Map.Entry<String, JsonNode> path : api.required("paths").properties()) {
+            path.getValue().forEachEntry((method, operation) -> {
+                String route = "api " + method.toUpperCase(Locale.ROOT) + " " + path.getKey();
+                items.add(route);
+                operation
+                        .path("parameters")
+                        .forEach(one -> items.add(route + " " + one.path("name").asText()));
+                operation
+                        .at("/requestBody/content/application~1json/schema/properties")
+                        .forEachEntry((field, schema) -> items.add(
+                                route + " " + field + " " + schema.path("type").asText()));
+            });
+        }
     }
 
     private void matches(String module, Pattern pattern, String prefix) throws IOException {

@@ -12,6 +12,7 @@ import io.kmirrord.bridge.kafka.CleanerLimit;
 import io.kmirrord.bridge.kafka.KnownReplicas;
 import io.kmirrord.bridge.kafka.KnownReplicasText;
 import io.kmirrord.bridge.rpo.Confirmations;
+import io.kmirrord.bridge.rpo.ConfirmedTimes;
 import io.kmirrord.bridge.rpo.Exposure;
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.Fence;
@@ -26,6 +27,9 @@ import io.kmirrord.daemon.salvage.FreeSpace;
 import io.kmirrord.daemon.salvage.SalvageStore;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.RecordBatches;
+import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.codec.Decoded;
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -60,6 +64,7 @@ final class StoredFormatsTest {
     private static final String SECOND = "f57735e0";
     private static final String THIRD = "e9b468cb";
     private static final String FOURTH = "bea5797e";
+    private static final String FIFTH = "f10ab265";
 
     private static Path sample(String release, String file) {
         return Path.of("src/test/resources/releases", release, file).toAbsolutePath();
@@ -99,7 +104,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
     void stateRecords(String release) throws IOException {
         StateCodec codec = new StateCodec();
         List<String> lines = Files.readAllLines(sample(release, "state-records.tsv"));
@@ -126,7 +131,9 @@ final class StoredFormatsTest {
         THIRD + ", export-every-type.jsonl",
         THIRD + ", export-of-a-cluster.jsonl",
         FOURTH + ", export-every-type.jsonl",
-        FOURTH + ", export-of-a-cluster.jsonl"
+        FOURTH + ", export-of-a-cluster.jsonl",
+        FIFTH + ", export-every-type.jsonl",
+        FIFTH + ", export-of-a-cluster.jsonl"
     })
     void stateExports(String release, String file) throws IOException {
         ExportFormat format = new ExportFormat();
@@ -145,7 +152,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
     void progressRecords(String release) throws IOException {
         ProgressCodec codec = new ProgressCodec();
         byte[] stored = Files.readAllBytes(sample(release, "progress.json"));
@@ -158,7 +165,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
     void fences(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "fences.txt"));
         List<Fence> fences = stored.stream().map(Fence::parse).toList();
@@ -174,7 +181,7 @@ final class StoredFormatsTest {
 
     /** A failback replicates the marks that earlier stops left in the log. */
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
     void marks(String release) throws IOException {
         ByteBuf mark = Unpooled.wrappedBuffer(Files.readAllBytes(sample(release, "mark.bin")));
         List<BatchHeader> batches = RecordBatches.headers(mark);
@@ -186,7 +193,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH})
+    @ValueSource(strings = {FIRST, SECOND, THIRD, FOURTH, FIFTH})
     void salvages(String release, @TempDir Path target) throws IOException {
         Path folder = sample(release, "salvage");
         Path data = folder.resolve("west/orders-0/17-12-2.log");
@@ -207,7 +214,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH})
     void holds(String release) throws IOException {
         List<String> stored = Files.readAllLines(sample(release, "holds.txt"));
         List<Hold> holds = stored.stream().map(Hold::parse).toList();
@@ -222,7 +229,7 @@ final class StoredFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD, FOURTH})
+    @ValueSource(strings = {THIRD, FOURTH, FIFTH})
     void cleanerLimitsAndKnownReplicas(String release) throws IOException {
         assertThat(CleanerLimit.parse(line(release, "cleaner-limit.txt")))
                 .isEqualTo(new CleanerLimit(new MirrorRef("west", 17), List.of(1_200L, 0L, 7L)));
@@ -231,9 +238,10 @@ final class StoredFormatsTest {
                 .containsValue(new KnownReplicas(new TreeMap<>(Map.of(1, KnownReplicas.TRUSTED, 3, 12))));
     }
 
-    @Test
-    void rpoLimits() throws IOException {
-        List<String> stored = Files.readAllLines(sample(FOURTH, "rpo-limits.txt"));
+    @ParameterizedTest
+    @ValueSource(strings = {FOURTH, FIFTH})
+    void rpoLimits(String release) throws IOException {
+        List<String> stored = Files.readAllLines(sample(release, "rpo-limits.txt"));
         List<String> principals = List.of("User:CN=east-1,O=Shop", "User:mirror");
         List<Limit> limits = stored.stream().map(Limit::parse).toList();
         assertThat(limits)
@@ -246,15 +254,16 @@ final class StoredFormatsTest {
     }
 
     /** The two clusters of a limit are upgraded at different times, and a misread confirmation closes the source. */
-    @Test
-    void rpoConfirmations() throws IOException {
-        byte[] request = Files.readAllBytes(sample(FOURTH, "rpo-confirmations.bin"));
+    @ParameterizedTest
+    @ValueSource(strings = {FOURTH, FIFTH})
+    void rpoConfirmations(String release) throws IOException {
+        byte[] request = Files.readAllBytes(sample(release, "rpo-confirmations.bin"));
         Confirmations sent = new Confirmations(
                 "west", "cluster-east", List.of(new Confirmations.Position(new UUID(1, 2), 3, 1_100, 12)));
         assertThat(Confirmations.parse(request)).isEqualTo(sent);
         assertThat(sent.toBytes()).isEqualTo(request);
 
-        byte[] response = Files.readAllBytes(sample(FOURTH, "rpo-receipt.bin"));
+        byte[] response = Files.readAllBytes(sample(release, "rpo-receipt.bin"));
         Confirmations.Receipt receipt = Confirmations.Receipt.parse(response);
         assertThat(receipt.standings())
                 .hasSize(6)
@@ -263,12 +272,56 @@ final class StoredFormatsTest {
         assertThat(receipt.toBytes()).isEqualTo(response);
     }
 
+    @Test
+    void rpoTermsAndConfirmedTimes() throws IOException {
+        String stored = line(FIFTH, "rpo-terms.txt");
+        assertThat(Limit.parse(stored))
+                .returns(new Limit.Terms(true, 600_000, true), Limit::terms)
+                .returns(List.of("User:mirror"), Limit::principals)
+                .returns(stored, Limit::toText);
+        assertThat(ConfirmedTimes.stored(line(FIFTH, "confirmed-times.txt")).entries())
+                .containsExactly(
+                        new ConfirmedTimes.Entry(new ConfirmedTimes.Stamp(1_790_000_000_000L, 250), Set.of(0, 9)),
+                        new ConfirmedTimes.Entry(new ConfirmedTimes.Stamp(1_789_999_990_000L, 0), Set.of(1)));
+    }
+
+    @Test
+    void offsetGaps() throws IOException {
+        Recorded stop = exportedStop(FIFTH, "clicks");
+        assertThat(stop.isUnmarked()).isFalse();
+        assertThat(stop.openedAt()).isEqualTo(1_000_006);
+        assertThat(stop.memory().offsetGaps().afterStop(5, stop.mark()).source())
+                .containsExactly(new OffsetGaps.Range(5, 1_000_005));
+    }
+
+    /** No field says that the mark was omitted: the stored offset of the mark is below LMO. */
+    @Test
+    void unmarkedStops() throws IOException {
+        Recorded stop = exportedStop(FIFTH, "schemas");
+        assertThat(stop.isUnmarked()).isTrue();
+        assertThat(stop.openedAt()).isEqualTo(5);
+        assertThat(stop.memory().offsetGaps()).isEqualTo(OffsetGaps.NONE);
+    }
+
+    private static Recorded exportedStop(String release, String topic) throws IOException {
+        ExportFormat format = new ExportFormat();
+        List<String> lines = Files.readAllLines(sample(release, "export-of-a-cluster.jsonl"));
+        for (String line : lines.subList(1, lines.size())) {
+            if (format.record(line).value() instanceof RecordValue.MirrorPartitionState partition
+                    && partition.topic().equals(topic)
+                    && partition.state().state() == StateName.STOPPED) {
+                return partition.state();
+            }
+        }
+        throw new AssertionError("The export of " + release + " has no stopped partition of " + topic);
+    }
+
     private static String line(String release, String file) throws IOException {
         return Files.readString(sample(release, file)).strip();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SECOND, THIRD, FOURTH})
+    @ValueSource(strings = {SECOND, THIRD, FOURTH, FIFTH})
     void mirrorDefinitions(String release) throws IOException {
         String stored = Files.readString(sample(release, "mirrors.yaml"));
         List<MirrorDefinition> mirrors = MirrorsFile.read("mirrors.yaml", stored, Set.of());

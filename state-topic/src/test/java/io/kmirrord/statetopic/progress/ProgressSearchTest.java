@@ -27,6 +27,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProgressSearchTest {
     private static final long MINUTE = 60_000;
@@ -263,9 +265,10 @@ final class ProgressSearchTest {
         assertThat(read(Map.of(ORDERS, 3)).values()).containsExactlyInAnyOrderElementsOf(snapshot);
     }
 
-    @Test
-    void theSnapshotOfAReleasedDaemonIsFoundByItsHeader() throws IOException {
-        Path release = Path.of("../it/src/test/resources/releases/bea5797e");
+    @ParameterizedTest
+    @ValueSource(strings = {"bea5797e", "f10ab265"})
+    void theSnapshotOfAReleasedDaemonIsFoundByItsHeader(String commit) throws IOException {
+        Path release = Path.of("../it/src/test/resources/releases", commit);
         Headers stored =
                 new RecordHeaders().add("contents", Files.readAllBytes(release.resolve("progress-contents.bin")));
         log.add(3, NOW, Files.readAllBytes(release.resolve("progress.json")), stored);
