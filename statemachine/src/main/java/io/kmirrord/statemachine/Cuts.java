@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param records in all of them, including the clients' transaction markers and excluding the control records of stops
  * @param bytes in all of them
  * @param newest the last ones, oldest first; a state must stay small
+ * @param stoppedEnd the log end offset at which a stop found a generation that had not started to replicate; otherwise 0
  */
-public record Cuts(int count, long records, long bytes, List<Cut> newest) {
+public record Cuts(int count, long records, long bytes, List<Cut> newest, long stoppedEnd) {
     /** The number of recent cuts that are kept individually. */
     public static final int KEPT = 4;
 
@@ -33,6 +34,31 @@ public record Cuts(int count, long records, long bytes, List<Cut> newest) {
         newest = List.copyOf(newest);
     }
 
+    /** Creates the truncations of a generation that was not stopped before it replicated. */
+    public Cuts(int count, long records, long bytes, List<Cut> newest) {
+        this(count, records, bytes, newest, 0);
+    }
+
+    /** Returns the same without the last truncation, if there is one. */
+    public Cuts withoutLast() {
+        if (newest.isEmpty()) {
+            return this;
+        }
+        Cut last = newest.get(newest.size() - 1);
+        return new Cuts(
+                count - 1,
+                records - last.records(),
+                bytes - last.bytes(),
+                newest.subList(0, newest.size() - 1),
+                stoppedEnd);
+    }
+
+    /** Returns the same for a generation that is stopped before it has replicated. Salvaged records may still be in its log. */
+    Cuts stoppedAt(long end) {
+        Cuts made = !newest.isEmpty() && newest.get(newest.size() - 1).end() == end ? withoutLast() : this;
+        return new Cuts(made.count, made.records, made.bytes, made.newest, Math.max(0, end));
+    }
+
     /** Returns the truncation of a consistent failover, which is the last of its generation; null if there is none. */
     public @Nullable Cut rewind() {
         Cut last = newest.isEmpty() ? null : newest.get(newest.size() - 1);
@@ -42,13 +68,7 @@ public record Cuts(int count, long records, long bytes, List<Cut> newest) {
     /** Returns the same without a rewind that was salvaged but never truncated, as the end of the mirrored data shows. */
     Cuts endingAt(long end) {
         Cut last = rewind();
-        return last == null || end <= last.from()
-                ? this
-                : new Cuts(
-                        count - 1,
-                        records - last.records(),
-                        bytes - last.bytes(),
-                        newest.subList(0, newest.size() - 1));
+        return last == null || end <= last.from() ? this : withoutLast();
     }
 
     /**

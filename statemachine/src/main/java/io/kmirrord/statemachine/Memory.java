@@ -160,7 +160,7 @@ public record Memory(
         return with(copy -> copy.failedRevision = revision);
     }
 
-    Memory withCuts(Cuts made) {
+    public Memory withCuts(Cuts made) {
         return with(copy -> copy.cuts = made);
     }
 

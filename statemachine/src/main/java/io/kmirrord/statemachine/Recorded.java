@@ -2,6 +2,7 @@
 package io.kmirrord.statemachine;
 
 import io.kmirrord.statemachine.decision.Failure;
+import io.kmirrord.statemachine.decision.PlannedCut;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,28 @@ public record Recorded(
             return mirroredBelowEpoch > stopEpoch;
         }
         return lme >= stopEpoch || (lme < 0 && lmo > 0 && lmo >= openedAt());
+    }
+
+    /** Returns whether the last salvage belongs to a truncation that the replicas have not confirmed, and that may not have been made. */
+    public boolean isTruncating() {
+        PlannedCut planned = memory.plannedCut();
+        return position == null
+                && planned != null
+                && planned.highestEpoch() >= 0
+                && memory.cuts().count() > 0;
+    }
+
+    /**
+     * Returns the first of this cluster's own offsets that remain because a start was stopped before it had truncated them, or -1. They
+     * end at {@link Cuts#stoppedEnd}.
+     */
+    public long untruncatedFrom() {
+        PlannedCut planned = memory.plannedCut();
+        long from = planned != null ? planned.offset() : position != null ? position.lmo() : -1;
+        if (planned != null && planned.restart() && position != null) {
+            from = Math.max(from, position.lmo());
+        }
+        return from < memory.cuts().stoppedEnd() ? from : -1;
     }
 
     /** Returns whether the stop omitted the mark (decision 0015). */

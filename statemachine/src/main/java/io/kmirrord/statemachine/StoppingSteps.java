@@ -32,8 +32,10 @@ final class StoppingSteps {
     /** Takes LME and LMO from the end of the mirrored data, unless they are recorded, and continues. */
     static Step reached(Stopping state, Event.HighWatermarkReached event, Now now) {
         Memory memory = state.core().memory();
-        Stopping at =
-                state.with(state.core().withMemory(memory.withCuts(memory.cuts().endingAt(event.leo()))));
+        Cuts cuts = memory.touch() != Touch.MIRRORED && state.position() == null
+                ? memory.cuts().stoppedAt(event.leo())
+                : memory.cuts().endingAt(event.leo());
+        Stopping at = state.with(state.core().withMemory(memory.withCuts(cuts)));
         Position recorded = state.position();
         Position position = recorded != null ? recorded : StopPositions.of(at, event.leo(), event.lastEpoch());
         // The first step of this leadership has recorded everything else; only a rewind changes the memory after that.

@@ -8,6 +8,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.plan.CutDetails;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.GoalCheck;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
@@ -148,6 +149,11 @@ public record Change(
             recorded.putAll(cut.details());
             if (cut.cuts() > 0) {
                 shown.put(CutDetails.RECORDS, cut.summary(mirror));
+            }
+            if (!cut.unconfirmed().isEmpty()) {
+                shown.put(
+                        "truncation not confirmed",
+                        Texts.some(cut.unconfirmed()) + "; the records are salvaged, and may still be in the log");
             }
         }
         ChangeReport report = report(plan, phase, results, shown);

@@ -203,6 +203,12 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
             recorded.putAll(shown);
             shown.putAll(stopped.older());
         }
+        if (!stopped.untruncated().isEmpty()) {
+            String text = Texts.some(stopped.untruncated())
+                    + ", because the last start did not complete. Any records that were written on this cluster, such as those of a drill, remain at these offsets";
+            shown.put(StopDetails.UNTRUNCATED, text);
+            recorded.put(StopDetails.UNTRUNCATED, text);
+        }
         if (stopped.missing() > 0) {
             shown.put(StopDetails.MISSING, Long.toString(stopped.missing()));
         }

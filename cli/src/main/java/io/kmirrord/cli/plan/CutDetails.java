@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param records in all of them, including the clients' transaction markers and excluding the control records of stops
  * @param bytes in all of them
  * @param topics of topics that were cut: {@code partition:REASON from..end records/bytes} of each cut, comma-separated
+ * @param unconfirmed partitions whose last truncation is not counted, because it may not have been made
  */
-public record CutDetails(int cuts, long records, long bytes, Map<String, String> topics) {
+public record CutDetails(int cuts, long records, long bytes, Map<String, String> topics, List<String> unconfirmed) {
     /** Key of the count among the details of an outcome; that of the bytes; the others are names of topics behind {@code cut.}. */
     public static final String RECORDS = "records cut";
 
@@ -37,6 +38,7 @@ public record CutDetails(int cuts, long records, long bytes, Map<String, String>
     /** Reads it off the states of the topics that were to be mirrored. */
     public static CutDetails of(MirrorSnapshot facts, List<Goal> goals) {
         var sum = Cuts.NONE;
+        List<String> unconfirmed = new ArrayList<>();
         var topics = new TreeMap<String, String>();
         for (var goal : goals) {
             var desired = facts.topics().get(goal.topic());
@@ -47,6 +49,10 @@ public record CutDetails(int cuts, long records, long bytes, Map<String, String>
             for (var entry : facts.statesOf(desired.topicId()).entrySet()) {
                 var made =
                         since(entry.getValue(), goal.generation(), goal.before().get(entry.getKey()));
+                if (made.count() > 0 && entry.getValue().isTruncating()) {
+                    made = made.withoutLast();
+                    unconfirmed.add(goal.topic() + "-" + entry.getKey());
+                }
                 sum = new Cuts(
                         sum.count() + made.count(),
                         sum.records() + made.records(),
@@ -58,7 +64,7 @@ public record CutDetails(int cuts, long records, long bytes, Map<String, String>
                 topics.put(goal.topic(), String.join(",", texts));
             }
         }
-        return new CutDetails(sum.count(), sum.records(), sum.bytes(), topics);
+        return new CutDetails(sum.count(), sum.records(), sum.bytes(), topics, unconfirmed);
     }
 
     /** @param before newest record when the desired state was written, null if the whole generation counts */

@@ -8,12 +8,14 @@ import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.assessment.SkipReasons;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +32,15 @@ import org.jspecify.annotations.Nullable;
  * @param rewound offsets that were replicated, and that a consistent failover truncated
  * @param positions by topic: {@code partition:LME/LMO+aborted} of each partition that is STOPPED, comma-separated
  * @param older details for the operator: the last known number of older records that only the source has, by topic
+ * @param untruncated the partitions, with their offsets, whose start was stopped before it had truncated this cluster's own records
  */
 public record StopDetails(
         long abortedTransactions,
         Quantity loss,
         long rewound,
         Map<String, String> positions,
-        Map<String, String> older) {
+        Map<String, String> older,
+        List<String> untruncated) {
     /** Key of the count among the details of an outcome; the others are names of topics behind {@code stopped.}. */
     public static final String ABORTED = "transactions aborted";
 
@@ -46,6 +50,9 @@ public record StopDetails(
     /** Key of the loss with its certainty, in words. */
     public static final String LOSS = "loss";
 
+    /** Key of {@link #untruncated}. */
+    public static final String UNTRUNCATED = "not truncated";
+
     private static final String TOPIC = "stopped.";
 
     /** Reads it off the states of the topics that were to be stopped, and the evidence about them. */
@@ -53,6 +60,7 @@ public record StopDetails(
         var positions = new TreeMap<String, String>();
         var aborted = 0L;
         long rewound = 0;
+        List<String> untruncated = new ArrayList<>();
 
         for (var goal : goals) {
             var desired = facts.topics().get(goal.topic());
@@ -69,6 +77,12 @@ public record StopDetails(
                     .flatMap(state -> Stream.ofNullable(state.memory().cuts().rewind()))
                     .mapToLong(cut -> cut.end() - cut.from())
                     .sum();
+            stopped.forEach((partition, state) -> {
+                if (state.untruncatedFrom() >= 0) {
+                    untruncated.add(goal.topic() + "-" + partition + " (offsets " + state.untruncatedFrom() + " to "
+                            + (state.memory().cuts().stoppedEnd() - 1) + ")");
+                }
+            });
             positions.put(
                     goal.topic(),
                     stopped.entrySet().stream()
@@ -76,7 +90,7 @@ public record StopDetails(
                                     + text(entry.getValue().position()) + "+" + aborted(desired, entry))
                             .collect(Collectors.joining(",")));
         }
-        return new StopDetails(aborted, loss(evidence), rewound, positions, older(evidence));
+        return new StopDetails(aborted, loss(evidence), rewound, positions, older(evidence), untruncated);
     }
 
     private static Map<String, String> older(Evidence evidence) {
@@ -105,12 +119,17 @@ public record StopDetails(
         return state.state() == StateName.STOPPED && state.id().generation() == generation;
     }
 
-    /** Between LMO and the mark lie the ABORT markers, one offset each: nobody else appends until the partition is open. */
+    /** Between the log end at the stop and the mark lie the ABORT markers, one offset each: nobody else appends until the partition is open. */
     private static long aborted(Recorded state) {
         var position = state.position();
-        return state.mark() < 0 || position == null || !position.isKnown()
+        long end = state.memory().cuts().stoppedEnd();
+        // After an unfinished truncation, LMO is that of an earlier stop. Daemons before 0.5.0 did not record the log
+        // end.
+        boolean known = end > 0
+                || (position != null && position.isKnown() && state.memory().touch() != Touch.CUT);
+        return state.mark() < 0 || position == null || !known
                 ? 0
-                : state.mark() - state.memory().offsetGaps().own() - position.lmo();
+                : state.mark() - state.memory().offsetGaps().own() - Math.max(end, position.lmo());
     }
 
     /** Some of the markers of a consistent failover are COMMIT markers. */

@@ -289,6 +289,9 @@ public final class StateCodec {
             supply(memory, "gaps", Gaps.NONE);
             memory.putIfAbsent("failedRevision", IntNode.valueOf(-1));
             supply(memory, "cuts", Cuts.NONE);
+            if (memory.path("cuts") instanceof ObjectNode cuts) {
+                cuts.putIfAbsent("stoppedEnd", LongNode.valueOf(0));
+            }
             memory.putIfAbsent("heldSinceMs", LongNode.valueOf(0));
             memory.putIfAbsent("heldStart", LongNode.valueOf(0));
             memory.putIfAbsent("chosenStart", LongNode.valueOf(0));

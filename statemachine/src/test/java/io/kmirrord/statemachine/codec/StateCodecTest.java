@@ -396,7 +396,7 @@ final class StateCodecTest {
         int split = line.indexOf("} ") + 1;
         String value = line.substring(split + 1);
         String older = value.replace(
-                ",\"gaps\":{\"count\":0,\"offsets\":0,\"from\":-1,\"to\":-1},\"failedRevision\":-1,\"cuts\":{\"count\":0,\"records\":0,\"bytes\":0,\"newest\":[]},\"heldSinceMs\":0,\"heldStart\":0",
+                ",\"gaps\":{\"count\":0,\"offsets\":0,\"from\":-1,\"to\":-1},\"failedRevision\":-1,\"cuts\":{\"count\":0,\"records\":0,\"bytes\":0,\"newest\":[],\"stoppedEnd\":0},\"heldSinceMs\":0,\"heldStart\":0",
                 "");
         assertThat(older).isNotEqualTo(value);
         assertThat(codec.decode(bytes(line.substring(0, split)), bytes(older)))
