@@ -19,6 +19,7 @@
 
   <target name="line-43" depends="line-44">
     <change from="org.apache.kafka.network.Request;" to="kafka.network.RequestChannel.Request;"/>
+    <change from="org.apache.kafka.common.utils.internals.LogContext;" to="org.apache.kafka.common.utils.LogContext;"/>
     <!-- The log manager is a Scala class. -->
     <change from="replicaManager.logManager().allLogs()"
             to="scala.jdk.javaapi.CollectionConverters.asJavaCollection(replicaManager.logManager().allLogs())"/>

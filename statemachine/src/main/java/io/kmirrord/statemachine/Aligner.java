@@ -287,9 +287,11 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         }
         LocalLog log = measuring.log();
         PlannedCut planned = measuring.cut();
-        if (event.reopensTransaction() && !planned.restart() && log.cleanedBeyond(log.logStart())) {
+        if (!event.compaction().isEmpty() && !planned.restart()) {
             return decide(
-                    log, CutDecision.reopening(log, planned.offset(), at.base().sourceLogStart(), consent()));
+                    log,
+                    CutDecision.compacted(
+                            log, planned.offset(), at.base().sourceLogStart(), consent(), event.compaction()));
         }
         Failure over = CutDecision.overLimit(
                 log,

@@ -118,13 +118,12 @@ public sealed interface Event {
      * @param bytes that it removes
      * @param nextEpoch epoch of the first source batch at or above the cut; without one, the source leader epoch
      * @param ownRecords control records and offset gaps of stops among what it removes
-     * @param reopensTransaction it removes the marker of a transaction that may have started below it
+     * @param compaction why a replica cannot be truncated there without losing compacted records; empty if every replica can
      */
-    record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, boolean reopensTransaction)
-            implements Result {
+    record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, String compaction) implements Result {
         /** Creates the result for a cut that removes no control record. */
         public CutMeasured(EffectId id, long bytes, int nextEpoch) {
-            this(id, bytes, nextEpoch, 0, false);
+            this(id, bytes, nextEpoch, 0, "");
         }
 
         @Override

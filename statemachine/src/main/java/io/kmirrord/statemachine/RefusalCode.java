@@ -50,6 +50,9 @@ public enum RefusalCode {
             "the start would truncate records that clients wrote on the destination",
             "if the applications use this cluster, leave the topics stopped and run `mirrorctl plan failback`"),
     UPLOADED_DATA("the records to truncate are in tiered storage", "follow the message, or exclude the topic"),
+    REPLICAS_NOT_READY(
+            "a partition to truncate is below its minimum ISR, or is moving to another log directory",
+            "retry when the partition is ready, or select the other topics with `--topics`"),
     ACTIVE_CONSUMERS(
             "groups with members consume partitions that would be truncated",
             "check which cluster the applications use; on a standby, stop the consumers"),

@@ -368,8 +368,8 @@ final class PreparingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 6, true", "true, -1, false", "false, 6, false"})
-    void aCutThatReopensATransactionInACompactedRangeNeedsAFullCopy(boolean reopens, long cleaned, boolean fullCopy) {
+    @CsvSource({"broker 2 has compacted it, 6, true", "broker 2 has compacted it, -1, true", "'', 6, false"})
+    void aTruncationThatAnyReplicasCompactionPreventsNeedsAFullCopy(String compaction, long cleaned, boolean fullCopy) {
         List<EpochStart> epochs = List.of(new EpochStart(0, 0), new EpochStart(2, 3));
         Walk walk = new Walk()
                 .lead(3, START)
@@ -378,12 +378,34 @@ final class PreparingTest {
                 .described(new LocalLog(0, 8, 8, epochs, true, true, List.of(new ReplicaLog(1, cleaned))))
                 .result(id -> new Event.EpochAnswered(id, 2, 6))
                 .tail(Tail.EQUAL)
-                .result(id -> new Event.CutMeasured(id, 200, E, 0, reopens));
+                .result(id -> new Event.CutMeasured(id, 200, E, 0, compaction));
         if (fullCopy) {
             assertThat(failure(walk)).isEqualTo(FailureCode.CUT_TO_EMPTY);
         } else {
             assertThat(walk.last().effects())
                     .containsExactly(new Effect.Salvage(walk.id(), 6, 200, SalvageReason.PREPARING));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, 0, 6", "6, 5, -1"})
+    void aStopCountsAnUnfinishedTruncationOnlyIfTheLogShowsIt(long end, long records, long untruncatedFrom) {
+        Walk walk = new Walk()
+                .lead(3, START)
+                .position(new SourcePosition.Known(2, 6, 0), E)
+                .fenced()
+                .described(log(12, new EpochStart(2, 0)))
+                .result(id -> new Event.EpochAnswered(id, 2, 6))
+                .tail(Tail.EQUAL)
+                .result(id -> new Event.CutMeasured(id, 200, E))
+                .result(id -> new Event.Salvaged(id, 12, 5, 200))
+                .fail(FailureCode.REPLICAS_LAG);
+        assertThat(walk.recorded().isTruncating()).isTrue();
+
+        Recorded stopping =
+                walk.request(Walk.desired(1, 1, Desired.STOPPED)).stopAt(end).recorded();
+        assertThat(stopping.memory().cuts().records()).isEqualTo(records);
+        assertThat(stopping.memory().cuts().stoppedEnd()).isEqualTo(end);
+        assertThat(stopping.untruncatedFrom()).isEqualTo(untruncatedFrom);
     }
 }

@@ -1,23 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.cluster;
 
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Topics;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -28,6 +34,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** {@link TopicLookup} over Kafka's Admin client. */
 final class AdminTopics implements TopicLookup {
@@ -162,5 +169,26 @@ final class AdminTopics implements TopicLookup {
     @Override
     public void close() {
         admin.close(Duration.ofSeconds(1));
+    }
+
+    @Override
+    public Map<Request.Truncation, Obstacle> obstacles(List<Request.Truncation> truncations) {
+        return TruncationObstacles.read(admin, truncations);
+    }
+
+    @Override
+    public Set<Integer> fencedBrokers() {
+        CompletableFuture<Collection<Node>> all = admin.describeCluster(
+                        new DescribeClusterOptions().includeFencedBrokers(true))
+                .nodes()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .exceptionallyCompose(failure -> Problems.unwrap(failure) instanceof UnsupportedVersionException
+                        ? CompletableFuture.completedFuture(List.of())
+                        : CompletableFuture.failedFuture(failure));
+        return CommandWaits.await(all, limit, "listing brokers").stream()
+                .filter(Node::isFenced)
+                .map(Node::id)
+                .collect(Collectors.toSet());
     }
 }

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.cluster;
 
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.Request;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +27,13 @@ public interface TopicLookup extends AutoCloseable {
      * @throws io.kmirrord.cli.io.CliException NOT_AUTHORIZED, UNREACHABLE
      */
     Set<Integer> brokers();
+
+    /**
+     * Returns the ids of the registered brokers that are down; none before Kafka 4.0, which does not list them. Blocks.
+     *
+     * @throws io.kmirrord.cli.io.CliException NOT_AUTHORIZED, UNREACHABLE
+     */
+    Set<Integer> fencedBrokers();
 
     /**
      * Returns the first offset that an open transaction holds back, by partition, -1 where none is open. Partitions whose leader does
@@ -54,6 +64,9 @@ public interface TopicLookup extends AutoCloseable {
      * are left out. Blocks for some seconds at most.
      */
     Map<TopicPartition, Long> uploadedEnds(Collection<TopicPartition> partitions);
+
+    /** Has the brokers check truncations. One that cannot be checked is {@link Obstacle.Kind#UNKNOWN}. Blocks. */
+    Map<Request.Truncation, Obstacle> obstacles(List<Request.Truncation> truncations);
 
     /**
      * Returns the offsets of partitions. Those whose leader does not respond are left out. Blocks for some seconds at most.

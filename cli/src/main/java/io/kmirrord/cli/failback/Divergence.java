@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.bridge.wire.TruncationForecast;
 import io.kmirrord.cli.cluster.LogOffsets;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
@@ -13,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -118,6 +124,29 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
     /** Returns the partitions that a failback truncates. */
     public List<TopicPartition> truncated() {
         return tails.stream().map(Tail::partition).toList();
+    }
+
+    /** Returns what prevents the truncations, with the results that {@code check} gets from the returned cluster. */
+    public TruncationForecast forecast(
+            Side returned, Function<List<Request.Truncation>, Map<Request.Truncation, Obstacle>> check) {
+        Map<Request.Truncation, Tail> planned = new HashMap<>();
+        for (Tail tail : tails) {
+            UUID topicId = Objects.requireNonNull(
+                            returned.existing().get(tail.partition().topic()))
+                    .topicId();
+            planned.put(
+                    new Request.Truncation(
+                            new TopicIdPartition(topicId, tail.partition().partition()), tail.first()),
+                    tail);
+        }
+        Map<Request.Truncation, Obstacle> checked = check.apply(List.copyOf(planned.keySet()));
+        Map<String, Obstacle> found = new HashMap<>();
+        planned.forEach((truncation, tail) -> found.put(
+                tail.partition().toString(),
+                tail.first() == tail.log().start()
+                        ? TruncationForecast.WHOLE_LOG
+                        : Objects.requireNonNull(checked.get(truncation))));
+        return new TruncationForecast(found);
     }
 
     /** Returns the partitions that a failback would truncate below their given offset. */

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
+import io.kmirrord.bridge.wire.TruncationForecast;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.RefusalCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ public record FailbackPlan(
         Divergence divergence,
         OlderRecords older,
         List<String> uploaded,
+        TruncationForecast forecast,
         Optional<Set<String>> liveGroups) {
 
     private static final int MOST_PARTITIONS = 100;
@@ -81,6 +84,13 @@ public record FailbackPlan(
                     mirror,
                     "on " + returned() + ", the records to truncate in " + Texts.some(uploaded)
                             + " are in tiered storage, which Kafka cannot truncate (UPLOADED_DATA)");
+        }
+        Optional<String> waiting = forecast.waiting();
+        if (waiting.isPresent()) {
+            throw CliError.NO_FAILBACK.withRemedy(
+                    RefusalCode.REPLICAS_NOT_READY.remedy(),
+                    mirror,
+                    returned() + " cannot yet truncate " + waiting.get());
         }
     }
 
@@ -179,6 +189,7 @@ public record FailbackPlan(
         if (others > 0) {
             tails.put("truncate also", Plural.of(others, "other partition"));
         }
+        tails.putAll(forecast.details());
         return tails;
     }
 

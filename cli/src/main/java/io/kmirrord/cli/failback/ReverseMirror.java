@@ -97,6 +97,7 @@ public record ReverseMirror(
                 repeatExclusions(direction, existing.get(), notes);
             }
             String name = existing.get().mirror();
+            AbsentBrokers.warn(returned, existing.get(), notes);
             RestorePlan restore =
                     new RestorePlan(name, RestorePlan.redundant(existing.get().definition(), includes), followed);
             return new ReverseMirror(name, Optional.empty(), includes, excludes, restore, notes);
@@ -120,6 +121,7 @@ public record ReverseMirror(
         replicas(direction).ifPresent(factor -> config.replace(REPLICATION_FACTOR, Integer.toString(factor)));
         config.put(SourceSettings.keyOf(source), source);
         config.putAll(names.settings());
+        AbsentBrokers.ignore(returned, name, config, notes);
         if (names.hasPrefix()) {
             MirrorSettings.usable(config)
                     .ifPresent(settings ->

@@ -7,6 +7,7 @@ import io.kmirrord.cli.io.CliError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -18,9 +19,14 @@ import org.apache.kafka.common.TopicPartition;
  * @param name its name in {@code clusters.properties}
  * @param mirrors all of its mirrors; none if it has no state topic
  * @param existing its topics, as far as a mirror of either cluster has them
+ * @param down its registered brokers that are down
  */
 public record Side(
-        String name, String clusterId, List<MirrorSnapshot> mirrors, Map<String, DestinationTopic> existing) {
+        String name,
+        String clusterId,
+        List<MirrorSnapshot> mirrors,
+        Map<String, DestinationTopic> existing,
+        Set<Integer> down) {
 
     public Side {
         Map<String, DestinationTopic> topics = Map.copyOf(existing);

@@ -49,7 +49,7 @@ final class RoundTripTest {
             Map<String, DestinationTopic> existing = new HashMap<>();
             topics.forEach(topic -> existing.put(prefix + topic, Samples.facts(topic, 1)));
             existing.keySet().removeAll(deleted);
-            return new Side(name, name + "-id", MirrorSnapshot.of(view, view.mirrors()), existing);
+            return new Side(name, name + "-id", MirrorSnapshot.of(view, view.mirrors()), existing, Set.of());
         }
 
         RecordValue.Mirror definition(String mirror) {
@@ -154,8 +154,8 @@ final class RoundTripTest {
     void aReplacedTopicIsNeverToBeDeletedOnTheClusterThatIsStillTheSource() {
         createTwoMirrors();
         Map<String, DestinationTopic> replaced = Map.of("a-1", Samples.facts("another", 1));
-        Side destination = new Side("east", "east-id", east.side().mirrors(), replaced);
-        Side source = new Side("west", "west-id", List.of(), replaced);
+        Side destination = new Side("east", "east-id", east.side().mirrors(), replaced, Set.of());
+        Side source = new Side("west", "west-id", List.of(), replaced, Set.of());
         assertThat(List.of(
                         Direction.afterSwitchover(destination, west.side(), List.of("a-1")),
                         Direction.afterSwitchover(east.side(), source, List.of("a-1"))))
@@ -169,8 +169,8 @@ final class RoundTripTest {
         topics.add("a-2");
         createTwoMirrors();
         east.desire("a", "a-1", Desired.STOPPED);
-        Side destination =
-                new Side("east", "east-id", east.side().mirrors(), Map.of("a-1", Samples.facts("another", 1)));
+        Side destination = new Side(
+                "east", "east-id", east.side().mirrors(), Map.of("a-1", Samples.facts("another", 1)), Set.of());
         assertThat(Direction.afterSwitchover(destination, west.side(), List.of("a-1"))
                         .leftOut()
                         .get(0)

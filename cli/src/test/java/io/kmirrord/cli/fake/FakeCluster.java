@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.cli.Mirrorctl;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.DestinationTopic;
@@ -65,10 +67,14 @@ public final class FakeCluster {
     public final Map<TopicPartition, LogOffsets> offsets = new HashMap<>();
 
     public final Map<TopicPartition, Long> uploaded = new HashMap<>();
+    /** The result of every truncation check. */
+    public Obstacle obstacle = Obstacle.NONE;
     /** The topics whose configs can be read. */
     public final Map<String, Integer> minInSync = new HashMap<>();
     /** That are up. */
     public Set<Integer> brokers = Set.of(1, 2);
+
+    public Set<Integer> fencedBrokers = Set.of();
 
     private final AtomicInteger ids = new AtomicInteger();
     private @Nullable String typed = "west";
@@ -197,6 +203,11 @@ public final class FakeCluster {
         }
 
         @Override
+        public Set<Integer> fencedBrokers() {
+            return fencedBrokers;
+        }
+
+        @Override
         public Set<Integer> brokers() {
             beforeListingBrokers.run();
             return brokers;
@@ -223,6 +234,11 @@ public final class FakeCluster {
                     partition,
                     offsets.containsKey(partition) ? offsets.get(partition).start() : 0));
             return found;
+        }
+
+        @Override
+        public Map<Request.Truncation, Obstacle> obstacles(List<Request.Truncation> truncations) {
+            return truncations.stream().collect(Collectors.toMap(one -> one, one -> obstacle));
         }
 
         @Override

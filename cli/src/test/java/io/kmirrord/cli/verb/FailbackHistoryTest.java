@@ -4,6 +4,7 @@ package io.kmirrord.cli.verb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kmirrord.bridge.wire.Obstacle;
 import io.kmirrord.cli.cluster.LogOffsets;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.ExitCode;
@@ -13,6 +14,7 @@ import io.kmirrord.statemachine.view.StateRecord;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Failbacks between clusters that hold different history. */
@@ -47,6 +49,27 @@ final class FailbackHistoryTest extends FailedOverClusters {
     }
 
     @Test
+    void thePlanPredictsAReplicationFromScratchAndSaysWhatItCouldNotCheck() {
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
+                .doesNotContain("scratch", "not checked");
+        west.obstacle = new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it");
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
+                .contains("replicate from scratch: orders-0 (broker 2 has compacted it)", "--overwrite-local");
+        west.obstacle = new Obstacle(Obstacle.Kind.UNKNOWN, "broker 2 is offline");
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
+                .contains("truncation not checked: orders-0 (broker 2 is offline)");
+    }
+
+    @Test
+    void thePlanAndTheCommandRejectATruncationThatWouldWait() {
+        west.obstacle = new Obstacle(Obstacle.Kind.WAITS, "it is below min.insync.replicas");
+        for (String command : List.of("plan failback west", "failback west --confirm-loss 12 --yes")) {
+            assertThat(rejected(ExitCode.REFUSED, "--cluster east " + command))
+                    .contains("west cannot yet truncate orders-0 (it is below min.insync.replicas)");
+        }
+    }
+
+    @Test
     void theReverseMirrorGetsNoSettingThatWouldHarmTheFormerSource() {
         east.state.seed(new StateRecord(
                 new RecordKey.Mirror("west", 2, "op-1"),
@@ -68,5 +91,24 @@ final class FailbackHistoryTest extends FailedOverClusters {
                 .first()
                 .satisfies(created -> assertThat(((RecordValue.Mirror) created).config())
                         .isEqualTo(Map.of("source.profile", "east", "replication.factor", Integer.toString(replicas))));
+    }
+
+    @Test
+    void aNewReverseMirrorStartsWithoutABrokerThatIsDown() {
+        west.fencedBrokers = Set.of(3);
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
+                .contains("mirror east gets nodes.ignored=3");
+        run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --yes");
+        assertThat(west.state.written())
+                .anyMatch(one -> one.value() instanceof RecordValue.Mirror created
+                        && "3".equals(created.config().get("nodes.ignored")));
+    }
+
+    @Test
+    void thePlanNamesTheSettingThatAPreparedReverseMirrorLacks() {
+        west.fencedBrokers = Set.of(3);
+        run(ExitCode.OK, "--cluster west create east --source east --set nodes.ignored=7");
+        assertThat(run(ExitCode.OK, "--cluster east plan failback west").out())
+                .contains("config east --set nodes.ignored=3,7`");
     }
 }

@@ -5,13 +5,16 @@ import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.MirrorRef;
+import io.kmirrord.bridge.wire.Obstacle;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.bridge.wire.TruncationQuery;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +143,15 @@ public final class ControllerCalls {
     public CompletableFuture<List<Long>> cleanerLimits(List<TopicIdPartition> partitions) {
         return calls.send(new Request.DescribeCleanerLimits(partitions), Response.CleanerLimits.class)
                 .thenApply(Response.CleanerLimits::offsets);
+    }
+
+    /** Checks at most {@link TruncationQuery#MAX_PER_REQUEST} truncations, and returns the results in their order. Never fails. */
+    public CompletableFuture<List<Obstacle>> checkTruncations(List<Request.Truncation> truncations) {
+        return calls.send(new Request.CheckTruncations(truncations), Response.Obstacles.class)
+                .thenApply(Response.Obstacles::obstacles)
+                .exceptionally(problem -> Collections.nCopies(
+                        truncations.size(),
+                        new Obstacle(Obstacle.Kind.UNKNOWN, Problems.text(Problems.unwrap(problem)))));
     }
 
     /** Removes the cleaner limit of a topic; also succeeds if there is none. */

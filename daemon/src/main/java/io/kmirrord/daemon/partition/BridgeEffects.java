@@ -8,6 +8,7 @@ import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Frames;
+import io.kmirrord.bridge.wire.Obstacle;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Effects that the local bridge carries out. Thread-safe. */
@@ -113,13 +115,10 @@ final class BridgeEffects {
         List<EpochStart> epochs = log.epochs().stream()
                 .map(entry -> new EpochStart(entry.epoch(), entry.startOffset()))
                 .toList();
-        // The leader knows its own cleaner alone. Of the others the worst is assumed where a cleaner works at all
-        // (hazards.md#cut-after-compaction).
-        int self = log.replicas().isEmpty() ? -1 : log.replicas().get(0).nodeId();
+        // The first replica is the leader. The others are checked when the truncation is measured.
         List<ReplicaLog> replicas = log.replicas().stream()
-                .map(replica -> new ReplicaLog(
-                        replica.nodeId(),
-                        replica.nodeId() == self ? log.cleanerCheckpoint() : log.compacted() ? Long.MAX_VALUE : -1))
+                .limit(1)
+                .map(replica -> new ReplicaLog(replica.nodeId(), log.cleanerCheckpoint()))
                 .toList();
         // A leader that clients can write to makes an epoch entry before its first record; a fenced one makes none.
         boolean untouched = log.logStartOffset() == 0 && log.logEndOffset() == 0 && epochs.isEmpty();
@@ -134,6 +133,57 @@ final class BridgeEffects {
                 controlOnly);
     }
 
+    /**
+     * Returns why compaction prevents a truncation; empty if it does not. Fails if the truncation has to wait. An unreachable replica is
+     * no obstacle yet, because the bridge checks again before it truncates.
+     */
+    CompletableFuture<String> compaction(MirrorPartition partition, long offset, CutContent content) {
+        Request request = new Request.CheckTruncations(List.of(new Request.Truncation(partition.bridgeId(), offset)));
+        return bridge.send(request, Response.Obstacles.class)
+                .thenApply(response -> {
+                    Obstacle found = response.obstacles().get(0);
+                    if (found.kind() == Obstacle.Kind.WAITS) {
+                        throw new CompletionException(new EffectFailure(
+                                FailureCode.REPLICAS_LAG, "the partition cannot be truncated yet: " + found.reason()));
+                    }
+                    return found.kind() == Obstacle.Kind.FROM_SCRATCH ? found.reason() : "";
+                })
+                .exceptionallyCompose(problem -> Problems.unwrap(problem) instanceof BridgeException rejected
+                                && Frames.isUnknown(request, rejected)
+                        ? describe(partition.bridgeId()).thenApply(log -> assumedCompaction(log, offset, content))
+                        : CompletableFuture.failedFuture(problem));
+    }
+
+    /** A bridge before 0.5.0 knows only the leader's cleaner. */
+    private static String assumedCompaction(Response.PartitionDescription log, long offset, CutContent content) {
+        if (!log.compacted() || offset >= log.logEndOffset()) {
+            return "";
+        }
+        if (log.replicas().size() > 1) {
+            return "the leader needs storage bridge 0.5.0 or later to check the log cleaners of its followers";
+        }
+        return content.reopensTransaction() && log.cleanerCheckpoint() > log.logStartOffset()
+                ? "it removes a transaction marker that the log cleaner may have acted on"
+                : "";
+    }
+
+    /**
+     * The bridge raises the leader epoch when it gives up on an absent replica. That is no failure: the new leadership abandons this effect
+     * and repeats the step, so the error is reported only if that leadership does not arrive.
+     */
+    private static CompletableFuture<Event> unlessSuperseded(CompletableFuture<Event> effect) {
+        return effect.exceptionallyCompose(problem -> {
+            if (Problems.unwrap(problem) instanceof BridgeException rejected
+                    && rejected.code() == ErrorCode.FENCED_LEADER_EPOCH) {
+                CompletableFuture<Event> later = new CompletableFuture<>();
+                CompletableFuture.delayedExecutor(WAIT_MS, TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(() -> later.completeExceptionally(problem));
+                return later;
+            }
+            return CompletableFuture.failedFuture(problem);
+        });
+    }
+
     CompletableFuture<Event> truncate(MirrorPartition partition, Effect.Truncate effect) {
         Request request = new Request.Truncate(
                 partition.ref(effect.id()),
@@ -142,8 +192,8 @@ final class BridgeEffects {
                 effect.offset(),
                 effect.savedTo(),
                 effect.nextEpoch());
-        return bridge.send(request, Response.Cut.class)
-                .thenApply(cut -> new Event.CutDone(effect.id(), cut.logEndOffset()));
+        return unlessSuperseded(bridge.send(request, Response.Cut.class)
+                .thenApply(cut -> new Event.CutDone(effect.id(), cut.logEndOffset())));
     }
 
     CompletableFuture<Event> restartAt(MirrorPartition partition, Effect.RestartAt effect) {
@@ -154,12 +204,13 @@ final class BridgeEffects {
                 effect.offset(),
                 effect.savedTo(),
                 WAIT_MS);
-        return bridge.send(request, Response.Cut.class)
-                .thenApply(cut -> new Event.CutDone(effect.id(), cut.logEndOffset()));
+        return unlessSuperseded(bridge.send(request, Response.Cut.class)
+                .thenApply(cut -> new Event.CutDone(effect.id(), cut.logEndOffset())));
     }
 
     CompletableFuture<Event> awaitBarrier(MirrorPartition partition, Effect.AwaitBarrier effect) {
-        return await(partition, effect.id(), -1).thenApply(awaited -> new Event.BarrierReached(effect.id()));
+        return unlessSuperseded(
+                await(partition, effect.id(), -1).thenApply(awaited -> new Event.BarrierReached(effect.id())));
     }
 
     private CompletableFuture<Response.Awaited> await(MirrorPartition partition, EffectId id, long highWatermark) {

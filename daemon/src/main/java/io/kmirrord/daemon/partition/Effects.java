@@ -103,14 +103,11 @@ final class Effects {
         }
         if (effect instanceof Effect.MeasureCut it) {
             return salvage.measure(partition, it.fromOffset())
-                    .thenCombine(
-                            source.nextEpoch(partition, it.fromOffset()),
-                            (content, epoch) -> new Event.CutMeasured(
-                                    it.id(),
-                                    content.bytes(),
-                                    epoch,
-                                    content.ownOffsets(),
-                                    content.reopensTransaction()));
+                    .thenCompose(content -> local.compaction(partition, it.fromOffset(), content)
+                            .thenCombine(
+                                    source.nextEpoch(partition, it.fromOffset()),
+                                    (compaction, epoch) -> new Event.CutMeasured(
+                                            it.id(), content.bytes(), epoch, content.ownOffsets(), compaction)));
         }
         if (effect instanceof Effect.Salvage it) {
             return source.clusterId(partition)

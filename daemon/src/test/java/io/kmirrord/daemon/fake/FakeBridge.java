@@ -2,13 +2,16 @@
 package io.kmirrord.daemon.fake;
 
 import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.client.BridgeClient.WatchListener;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
+import io.kmirrord.bridge.wire.Obstacle;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,12 @@ public final class FakeBridge implements BridgeClient {
     private Function<Request, @Nullable Object> rule = request -> null;
     private @Nullable WatchListener listener;
     private Response.@Nullable Hello hello;
+    private Obstacle obstacle = Obstacle.NONE;
+
+    /** Sets the result of every truncation check. */
+    public synchronized void obstacle(Obstacle result) {
+        obstacle = result;
+    }
 
     /** Each request is shown to the rule first: a Response, an Exception, or null for the ordinary answer. */
     public synchronized void rule(Function<Request, @Nullable Object> first) {
@@ -97,6 +106,10 @@ public final class FakeBridge implements BridgeClient {
                     describe.partitions().stream()
                             .map(partition -> log(partition).describe(partition))
                             .toList());
+        }
+        if (request instanceof Request.CheckTruncations check) {
+            return new Response.Obstacles(
+                    Collections.nCopies(check.truncations().size(), obstacle));
         }
         return stopping(request);
     }

@@ -229,7 +229,7 @@ class SourceElectionsIT {
 
     @Test
     @DisplayName(
-            "Replica that missed a cut: a replica of the destination that is away heals where epochs rise; where they fall the cut waits for it")
+            "Replica that missed a cut: a replica of the destination that is away is not awaited, and heals whether epochs rise or fall")
     void aReplicaThatIsAway() throws Exception {
         try (Story story = new Story(follower, "replica-away")) {
             KafkaNode away = elections.lag(story.partition);
@@ -259,9 +259,9 @@ class SourceElectionsIT {
             destination.awaitInSync(story.partition, 2);
             away = elections.elect(story.partition, away);
             story.write(45, "stays");
-            assertThat(follower.mirrors()
-                            .awaitFailed(follower.mirror(), story.partition.topic(), 1, FailureCode.REPLICAS_LAG, SOON))
-                    .contains("replicas [" + dead.id() + "]");
+            story.saved.require(story.partition, COMMON);
+            story.await(StateName.MIRRORING);
+            follower.awaitMirrored(List.of(story.partition.topic()));
             destination.restore(story.partition, dead);
             recovered = story.requireFollowed(COMMON);
             elections.restore(story.partition, away);

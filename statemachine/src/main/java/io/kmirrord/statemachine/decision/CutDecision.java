@@ -46,17 +46,9 @@ public sealed interface CutDecision {
         return emptying(log, agreed, sourceLogStart, consent, why);
     }
 
-    /**
-     * Decides on a cut that reopens a transaction in a log that was compacted. The cleaner acted on the outcome that is removed, and
-     * the source may have the other one (hazards.md#cut-after-compaction).
-     */
-    static CutDecision reopening(LocalLog log, long agreed, long sourceLogStart, Consent consent) {
-        return emptying(
-                log,
-                agreed,
-                sourceLogStart,
-                consent,
-                " because it removes a transaction marker that the log cleaner may have acted on");
+    /** Decides on a truncation that the compaction of a replica prevents (hazards.md#cut-after-compaction). */
+    static CutDecision compacted(LocalLog log, long agreed, long sourceLogStart, Consent consent, String reason) {
+        return emptying(log, agreed, sourceLogStart, consent, " because " + reason);
     }
 
     private static CutDecision emptying(LocalLog log, long agreed, long sourceLogStart, Consent consent, String why) {

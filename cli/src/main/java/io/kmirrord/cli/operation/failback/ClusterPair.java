@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.operation.failback;
 
+import io.kmirrord.bridge.wire.TruncationForecast;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.Direction;
 import io.kmirrord.cli.failback.Divergence;
@@ -99,7 +100,8 @@ public final class ClusterPair implements AutoCloseable {
     }
 
     private static Side side(PairedCluster cluster, List<MirrorSnapshot> mirrors, Set<String> topics) {
-        return cluster.look(lookup -> new Side(cluster.name(), lookup.clusterId(), mirrors, lookup.describe(topics)));
+        return cluster.look(lookup ->
+                new Side(cluster.name(), lookup.clusterId(), mirrors, lookup.describe(topics), lookup.fencedBrokers()));
     }
 
     /**
@@ -124,7 +126,9 @@ public final class ClusterPair implements AutoCloseable {
                 : of(returned).look(lookup -> lookup.liveGroups(Set.copyOf(direction.topics())));
         List<String> uploaded =
                 divergence.below(of(returned).look(lookup -> lookup.uploadedEnds(divergence.truncated())));
-        return new FailbackPlan(call.mirror(), direction, reverse, divergence, older(direction), uploaded, liveGroups);
+        TruncationForecast forecast = of(returned).look(lookup -> divergence.forecast(returned, lookup::obstacles));
+        return new FailbackPlan(
+                call.mirror(), direction, reverse, divergence, older(direction), uploaded, forecast, liveGroups);
     }
 
     /**

@@ -3,6 +3,11 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.bridge.wire.TruncationForecast;
+import io.kmirrord.bridge.wire.TruncationQuery;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.NameList;
@@ -23,6 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -119,6 +125,43 @@ final class LocalSurvey {
                     "the records to truncate in " + NameList.of(uploaded) + " are in tiered storage, which Kafka cannot"
                             + " truncate; select the other topics, and replicate these from scratch as in docs/tiered-storage.md");
         }
+    }
+
+    /**
+     * Has the brokers check the truncations.
+     *
+     * @throws RefusedException REPLICAS_NOT_READY if one would have to wait
+     */
+    TruncationForecast forecast(LocalRecords local) {
+        List<Map.Entry<TopicPartition, Long>> cuts = List.copyOf(local.cuts().entrySet());
+        Map<String, Obstacle> found = new HashMap<>();
+        for (int from = 0; from < cuts.size(); from += TruncationQuery.MAX_PER_REQUEST) {
+            List<Map.Entry<TopicPartition, Long>> part =
+                    cuts.subList(from, Math.min(cuts.size(), from + TruncationQuery.MAX_PER_REQUEST));
+            List<Obstacle> results = await(() -> calls.parts()
+                    .controller()
+                    .checkTruncations(part.stream().map(this::truncation).toList()));
+            for (int i = 0; i < part.size(); i++) {
+                found.put(part.get(i).getKey().toString(), results.get(i));
+            }
+        }
+        Optional<String> waiting = new TruncationForecast(found).waiting();
+        if (waiting.isPresent()) {
+            throw new RefusedException(
+                    RefusalCode.REPLICAS_NOT_READY,
+                    "the destination cannot yet truncate " + waiting.get() + "; "
+                            + RefusalCode.REPLICAS_NOT_READY.remedy());
+        }
+        local.tails().stream()
+                .filter(tail -> local.cuts().getOrDefault(tail.partition(), tail.from())
+                        <= tail.log().start())
+                .forEach(tail -> found.put(tail.partition().toString(), TruncationForecast.WHOLE_LOG));
+        return new TruncationForecast(found);
+    }
+
+    private Request.Truncation truncation(Map.Entry<TopicPartition, Long> cut) {
+        PartitionId id = Objects.requireNonNull(ids.get(cut.getKey()));
+        return new Request.Truncation(new TopicIdPartition(id.topicId(), id.partition()), Math.max(0, cut.getValue()));
     }
 
     private record Known(Map<TopicPartition, Recorded> stops, Map<TopicPartition, Long> ends) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
+import io.kmirrord.bridge.wire.TruncationForecast;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.Refusal;
@@ -17,17 +18,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Effects of a start's truncations on the destination's clients, and the confirmations that they require. Immutable. */
-record StartConsent(LocalRecords local, TruncatedReaders groups) {
+record StartConsent(LocalRecords local, TruncationForecast forecast, TruncatedReaders groups) {
 
     /** Finds the affected groups; blocks. Groups that cannot be checked are reported, and do not prevent a start. */
-    static StartConsent read(MirrorCalls calls, LocalRecords local) {
+    static StartConsent read(MirrorCalls calls, LocalRecords local, TruncationForecast forecast) {
         try {
             return new StartConsent(
                     local,
+                    forecast,
                     TruncatedReaders.find(
                             List.of(calls.parts().groups(), calls.parts().shares()), local.cuts()));
         } catch (NoAnswerException e) {
-            return new StartConsent(local, new TruncatedReaders(List.of(), List.of(String.valueOf(e.getMessage()))));
+            return new StartConsent(
+                    local, forecast, new TruncatedReaders(List.of(), List.of(String.valueOf(e.getMessage()))));
         }
     }
 
@@ -50,6 +53,7 @@ record StartConsent(LocalRecords local, TruncatedReaders groups) {
     Map<String, String> details() {
         Map<String, String> details = groupDetails();
         details.putAll(local.details());
+        details.putAll(forecast.details());
         return details;
     }
 

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.topics;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.bridge.wire.TruncationForecast;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.DownWait;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
@@ -179,12 +180,12 @@ public final class StartJob {
             throw new RefusedException(decision.refusal());
         }
         StartPlan plan = Objects.requireNonNull(decision.plan());
-        LocalRecords local = new LocalSurvey(calls, plan.start(), there.topics())
-                .run(!expiresWithin(TO_BEGIN, request))
-                .orElseThrow(NotYetException::new);
+        LocalSurvey survey = new LocalSurvey(calls, plan.start(), there.topics());
+        LocalRecords local = survey.run(!expiresWithin(TO_BEGIN, request)).orElseThrow(NotYetException::new);
         Map<String, Map<Integer, Long>> chosen = ChosenStarts.read(calls, plan.start(), request.fromMs());
         // Before anything is fenced: whoever did not mean to start goes on writing.
-        StartConsent consent = StartConsent.read(calls, local);
+        StartConsent consent = StartConsent.read(
+                calls, local, start.begun() ? new TruncationForecast(Map.of()) : survey.forecast(local));
         Refusal loss = plan.start().isEmpty()
                 ? MovedTopics.nothingElse(facts, plan)
                 : consent.refusal(calls.mirror(), request);

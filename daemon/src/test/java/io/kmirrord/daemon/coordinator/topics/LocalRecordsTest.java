@@ -3,7 +3,9 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.wire.Obstacle;
 import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
@@ -167,6 +169,30 @@ final class LocalRecordsTest {
         assertThat(preview("s1", 200).done()).isTrue();
         site.destination.upload("a", 0, 1_001);
         assertThat(preview("s2", 200).details()).containsEntry("code", "UPLOADED_DATA");
+    }
+
+    @Test
+    void aStartWhoseTruncationWouldWaitIsRejectedLikeItsPreview() {
+        truncationMeets(new Obstacle(Obstacle.Kind.WAITS, "it is moving"));
+        assertThat(preview("s1", 200).details()).containsEntry("code", "REPLICAS_NOT_READY");
+        assertThat(ask("s2", start(200)).message()).contains("cannot yet truncate a-0 (it is moving)");
+        assertThat(site.topic.<Boolean>ask(view -> view.desiredTopic("m", "a").isPresent()))
+                .isFalse();
+    }
+
+    @Test
+    void aPreviewPredictsAReplicationFromScratch() {
+        truncationMeets(new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it"));
+        assertThat(preview("s1", 200).details().get("replicate from scratch"))
+                .startsWith("a-0 (broker 2 has compacted it)");
+        assertThat(site.bridge.requests(Request.CheckTruncations.class).get(0).truncations())
+                .containsExactly(new Request.Truncation(new TopicIdPartition(A, 0), 1_000));
+    }
+
+    private void truncationMeets(Obstacle obstacle) {
+        site.source.position(new SourcePosition.Known(5, 1_000, 0));
+        site.destination.write("a", 0, 1_200);
+        site.bridge.obstacle(obstacle);
     }
 
     @Test

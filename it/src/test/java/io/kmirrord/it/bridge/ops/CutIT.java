@@ -8,24 +8,29 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.bridge.wire.Response.EpochEntry;
 import io.kmirrord.it.fixture.AdminAnswers;
 import io.kmirrord.it.fixture.BridgeCluster;
+import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cuts, restarts and their barriers on three brokers, with replicas paused, dead and moving. */
 @Tag("storage")
@@ -238,36 +243,60 @@ final class CutIT {
                 .leaderId();
     }
 
-    @Test
-    void withAReplicaAwayOnlyHigherEpochsMayFollowAndItHealsItself() throws BridgeException {
-        MirrorTopic topic = MirrorTopic.create(bridges, "away");
-        topic.begin();
-        topic.append(0, Batches.plain(0, 6, 2, "common"), Batches.plain(6, 3, 3, "a"), Batches.plain(9, 2, 3, "b"));
-        topic.awaitHighWatermark(11);
-        KafkaNode away = followerOf(topic);
-        away.kill();
-        topic.awaitInSync(2);
-        BridgeException sameEpoch = bridges.refusal(topic.awaitLeader(), topic.truncateRequest(6, 3));
-        assertThat(sameEpoch.code()).isEqualTo(ErrorCode.REPLICA_NOT_IN_SYNC);
-        assertThat(sameEpoch.value()).isEqualTo(away.id());
-        assertThat(bridges.refusal(topic.awaitLeader(), topic.restartRequest(0, 1_000))
-                        .code())
-                .isEqualTo(ErrorCode.REPLICA_NOT_IN_SYNC);
-        topic.ensureEpoch(2 << 20);
-        assertThat(topic.truncate(6, 1 << 20)).isEqualTo(new Response.Cut(6, 3));
-        topic.awaitBarrier();
-        topic.begin();
-        assertThat(topic.refusedAppend(6, Batches.plain(6, 3, 2, "low")).code())
-                .as("a lower epoch after all would not heal")
-                .isIn(ErrorCode.BARRIER_PENDING, ErrorCode.EPOCH_FALLING);
-        // The same batch boundaries as before: only then is the divergence silent.
-        topic.append(6, Batches.plain(6, 3, 1 << 20, "A"), Batches.plain(9, 5, 1 << 20, "B"));
-        away.start();
-        topic.awaitInSync(3);
-        topic.awaitHighWatermark(14);
-        topic.assertReplicasEqual();
-        assertThat(topic.describe(away.id()).epochs())
-                .containsExactly(new EpochEntry(2, 0), new EpochEntry(1 << 20, 6));
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAbsentReplicaIsNotAwaitedAndTruncatesWhenItReturns(boolean killed) throws Exception {
+        List<MirrorTopic> topics = new ArrayList<>();
+        for (String name : List.of("same-epoch-", "gap-", "restart-")) {
+            MirrorTopic topic = MirrorTopic.create(bridges, name + killed);
+            new Leaders(bridges.admin()).moveTo(new TopicPartition(topic.name(), 0), 1);
+            BridgeCluster.until("node 1 leads", () -> topic.describe(1).leader());
+            topic.begin();
+            topic.append(0, Batches.plain(0, 6, 2, "common"), Batches.plain(6, 3, 2, "a"), Batches.plain(9, 2, 2, "b"));
+            topic.awaitHighWatermark(11);
+            topics.add(topic);
+        }
+        KafkaNode absent = pausable(1);
+        Runnable leave = killed ? absent::kill : absent::pause;
+        Runnable restore = killed ? absent::start : absent::resume;
+        leave.run();
+        try {
+            topics.forEach(topic -> topic.awaitInSync(2));
+            replaceTails(topics.get(0), topics.get(1), topics.get(2));
+        } finally {
+            restore.run();
+        }
+        for (MirrorTopic topic : topics) {
+            topic.awaitInSync(3);
+            topic.awaitHighWatermark(14);
+            topic.assertReplicasEqual();
+        }
+        assertThat(Files.readAllLines(absent.logFile()))
+                .filteredOn(line -> line.contains(killed + "-0: this replica is joining"))
+                .allMatch(line -> line.contains("restart-"));
+    }
+
+    /** Kafka's own check notices none of these changes. */
+    private static void replaceTails(MirrorTopic sameEpoch, MirrorTopic gap, MirrorTopic restart)
+            throws BridgeException {
+        assertThat(sameEpoch.truncate(6, 2)).isEqualTo(new Response.Cut(6, 2));
+        sameEpoch.begin();
+        assertThat(sameEpoch.refusedAppend(6, Batches.plain(6, 3, 2, "early")).code())
+                .isEqualTo(ErrorCode.BARRIER_PENDING);
+        sameEpoch.awaitBarrierWithoutAbsent();
+        sameEpoch.begin();
+        sameEpoch.append(6, Batches.plain(6, 5, 2, "A"), Batches.plain(11, 3, 2, "B"));
+
+        gap.truncate(6, 9);
+        gap.awaitBarrierWithoutAbsent();
+        gap.begin();
+        gap.append(6, Batches.plain(12, 2, 9, "after compaction"));
+
+        assertThat(bridges.refusal(1, restart.restartRequest(0, 20_000)).code())
+                .isEqualTo(ErrorCode.FENCED_LEADER_EPOCH);
+        restart.restartAt(0);
+        restart.begin();
+        restart.append(0, Batches.plain(0, 11, 2, "A"), Batches.plain(11, 3, 2, "B"));
     }
 
     @Test
@@ -325,8 +354,7 @@ final class CutIT {
                 "the cleaner has passed offset 3", () -> topic.describe(leader).cleanerCheckpoint() > 3);
         BridgeException passed = bridges.refusal(leader, topic.truncateRequest(3, 9));
         assertThat(passed.code()).isEqualTo(ErrorCode.CUT_NOT_ALLOWED);
-        assertThat(passed.value()).isGreaterThan(3);
-        assertThat(passed).hasMessageContaining("in full");
+        assertThat(passed).hasMessageContainingAll("broker " + leader + " has reached offset", "in full");
         assertThat(topic.leaderState().compacted()).isTrue();
         assertThat(topic.leaderState().logEndOffset()).isEqualTo(8);
         topic.restartAt(0);

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.Phase;
+import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.Response.EpochEntry;
 import io.kmirrord.it.fixture.BridgeCluster;
@@ -21,7 +24,6 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -64,27 +66,35 @@ final class EligibleReplicasIT {
     }
 
     @Test
-    @DisplayName(
-            "Replica that missed a cut: an eligible member counts as a replica: no cut below its epochs, and it heals above them")
+    @DisplayName("Replica that missed a cut: a truncation waits for an eligible replica, and for no other")
     void anEligibleMemberCountsAsAReplica() throws Exception {
         Case started = leaveOneInSync("counts");
         MirrorTopic topic = started.topic;
-        BridgeException sameEpoch = bridges.refusal(started.leader, topic.truncateRequest(6, 3));
-        assertThat(sameEpoch.code()).isEqualTo(ErrorCode.REPLICA_NOT_IN_SYNC);
-        assertThat(sameEpoch).hasMessageContaining(Integer.toString(started.eligible.id()));
-        BridgeException restart = Assertions.assertThrows(BridgeException.class, () -> topic.restartAt(0));
-        assertThat(restart.code()).isEqualTo(ErrorCode.REPLICA_NOT_IN_SYNC);
-        assertThat(topic.describe(started.leader).logEndOffset()).isEqualTo(11);
-
         topic.ensureEpoch(2 * LOCAL);
         assertThat(eligible(topic)).as("raising the epoch keeps it").containsExactly(started.eligible.id());
+        Request check = new Request.CheckTruncations(List.of(new Request.Truncation(topic.partition(), 6)));
+        assertThat(bridges.call(started.leader, check, Response.Obstacles.class).obstacles())
+                .extracting(Obstacle::kind)
+                .containsExactly(Obstacle.Kind.WAITS);
+        for (Request request :
+                List.of(topic.truncateRequest(6, 3), topic.truncateRequest(6, LOCAL), topic.restartRequest(0, 1_000))) {
+            BridgeException rejected = bridges.refusal(started.leader, request);
+            assertThat(rejected.code()).isEqualTo(ErrorCode.REPLICA_NOT_IN_SYNC);
+            assertThat(rejected).hasMessageContaining("[" + started.eligible.id() + "]");
+        }
+        assertThat(topic.describe(started.leader).logEndOffset()).isEqualTo(11);
+
+        started.eligible.start();
+        BridgeCluster.until(
+                "the truncation is possible",
+                () -> bridges.call(started.leader, check, Response.Obstacles.class)
+                        .obstacles()
+                        .equals(List.of(Obstacle.NONE)));
         assertThat(topic.truncate(6, LOCAL)).isEqualTo(new Response.Cut(6, 3));
-        topic.awaitBarrier();
+        topic.awaitBarrierWithoutAbsent();
         topic.begin();
         // The same batch boundaries as before: only then is the divergence silent.
         topic.append(6, Batches.plain(6, 3, LOCAL, "A"), Batches.plain(9, 5, LOCAL, "B"));
-        started.eligible.start();
-        topic.awaitInSync(2);
         topic.awaitHighWatermark(14);
         started.gone.start();
         topic.awaitInSync(3);
@@ -93,14 +103,13 @@ final class EligibleReplicasIT {
 
     @Test
     @DisplayName(
-            "Replica that missed a cut: an eligible member that leads after the cut brings back what was cut, alike on all; cut again")
+            "Replica that missed a cut: an eligible member that leads after a failover's truncation undoes it on all replicas")
     void anEligibleMemberThatLeadsUndoesTheCutAlike() throws Exception {
         Case started = leaveOneInSync("leads");
         MirrorTopic topic = started.topic;
-        topic.ensureEpoch(2 * LOCAL);
+        topic.phase(Phase.STOPPING, LOCAL);
         assertThat(topic.truncate(6, LOCAL)).isEqualTo(new Response.Cut(6, 3));
-        topic.begin();
-        topic.append(6, Batches.plain(6, 3, LOCAL, "A"), Batches.plain(9, 5, LOCAL, "B"));
+        topic.awaitBarrier();
         KafkaNode cutter = bridges.kafka().node(started.leader);
         cutter.kill();
         started.eligible.start();
@@ -111,14 +120,28 @@ final class EligibleReplicasIT {
         topic.awaitInSync(3);
         topic.awaitHighWatermark(11);
         topic.assertReplicasEqual();
-
-        topic.ensureEpoch(2 * LOCAL);
         assertThat(topic.truncate(6, LOCAL)).isEqualTo(new Response.Cut(6, 3));
         topic.awaitBarrier();
+        topic.assertReplicasEqual();
+    }
+
+    @Test
+    void replicasThatLeaveOneAfterTheOtherEachCostOneLeaderEpoch() throws Exception {
+        MirrorTopic topic = MirrorTopic.create(bridges, "one-by-one", 3, Map.of("min.insync.replicas", "1"));
         topic.begin();
-        topic.append(6, Batches.plain(6, 3, LOCAL, "A"), Batches.plain(9, 5, LOCAL, "B"));
-        topic.awaitHighWatermark(14);
-        assertHealed(topic);
+        topic.append(0, Batches.plain(0, 6, 2, "common"));
+        topic.awaitHighWatermark(6);
+        int leader = topic.awaitLeader();
+        int inSync = 3;
+        for (KafkaNode node : bridges.kafka().brokers()) {
+            if (node.id() != leader) {
+                node.stop();
+                topic.awaitInSync(--inSync);
+                topic.truncate(6, -1);
+                topic.awaitBarrierWithoutAbsent();
+            }
+        }
+        assertThat(topic.leaderState().leaderEpoch()).isEqualTo(MirrorTopic.FIRST_EPOCH + 2);
     }
 
     private static void assertHealed(MirrorTopic topic) throws BridgeException {

@@ -4,6 +4,7 @@ package io.kmirrord.it.bridge.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Phase;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Assertions;
 
 /** A topic made by CREATE_TOPIC, partition 0 of which the test mirrors into. Not thread-safe. */
 public final class MirrorTopic {
@@ -211,6 +213,15 @@ public final class MirrorTopic {
                 awaitLeader(),
                 new Request.Await(partition(), leaderState().leaderEpoch(), -1, 20_000),
                 Response.Awaited.class);
+    }
+
+    /** Waits until the bridge has given up on the absent replicas, then repeats the barrier in the new leader epoch, as a daemon does. */
+    public void awaitBarrierWithoutAbsent() throws BridgeException {
+        assertThat(Assertions.assertThrows(BridgeException.class, this::awaitBarrier)
+                        .code())
+                .isEqualTo(ErrorCode.FENCED_LEADER_EPOCH);
+        truncate(leaderState().logEndOffset(), -1);
+        awaitBarrier();
     }
 
     public Response.Awaited awaitHighWatermark(long offset) throws BridgeException {

@@ -95,11 +95,31 @@ public sealed interface Request {
             implements Request, Ordered {}
 
     /**
-     * Waits for the barrier of the last cut of a mirrored partition.
+     * Waits for the barrier of the last cut of a mirrored partition. If only out-of-sync replicas have not passed it, they are recorded as
+     * untrusted in a new leader epoch. The result is then {@link ErrorCode#FENCED_LEADER_EPOCH}, and the caller repeats the truncation.
      *
      * @param minHighWatermark -1 for the barrier, else waits until the high watermark is at least this
      */
     record Await(TopicIdPartition partition, int leaderEpoch, long minHighWatermark, int timeoutMs)
+            implements Request {}
+
+    /** A planned truncation; {@code offset} is the first offset to remove. */
+    record Truncation(TopicIdPartition partition, long offset) {}
+
+    /**
+     * Checks truncations on every reachable replica, and changes nothing. Any broker serves it. Bridges before 0.5.0 reject it (see
+     * {@link Frames#isUnknown}). Answer: {@link Response.Obstacles}.
+     */
+    record CheckTruncations(List<Truncation> truncations) implements Request {}
+
+    /**
+     * Records that replicas must truncate their logs to an offset before they next start to fetch. In-sync replicas are skipped, and an
+     * eligible leader replica is {@link ErrorCode#REPLICA_NOT_IN_SYNC}. Sent by the leader's bridge. Answer: {@link Response.Written}.
+     *
+     * @param raise also raises the leader epoch by one, which makes a running replica apply the record
+     */
+    record DistrustReplicas(
+            MirrorRef ref, Truncation truncation, int leaderEpoch, List<Integer> replicas, boolean raise)
             implements Request {}
 
     /** The epoch-cache answer of a local replica of a mirrored partition. Answer: {@link Response.EpochEnd}. */
@@ -301,6 +321,7 @@ public sealed interface Request {
                 || this instanceof LimitCleaner
                 || this instanceof ReleaseCleaner
                 || this instanceof EnsureEpoch
+                || this instanceof DistrustReplicas
                 || this instanceof ReserveProducerIds;
     }
 

@@ -347,6 +347,29 @@ final class RequestTypes {
                     },
                     in -> new Request.PutRpoTimes(in.int64("wall ms"), in.list("topics", RequestTypes::readConfirmed))),
             new MessageType<>(
+                    40,
+                    "CHECK_TRUNCATIONS",
+                    Request.CheckTruncations.class,
+                    (out, m) -> out.list(m.truncations(), RequestTypes::writeTruncation),
+                    in -> new Request.CheckTruncations(in.list("truncations", RequestTypes::readTruncation))),
+            new MessageType<>(
+                    41,
+                    "DISTRUST_REPLICAS",
+                    Request.DistrustReplicas.class,
+                    (out, m) -> {
+                        ValueFields.ref(out, m.ref());
+                        writeTruncation(out, m.truncation());
+                        out.int32(m.leaderEpoch());
+                        out.list(m.replicas(), FieldWriter::int32);
+                        out.bool(m.raise());
+                    },
+                    in -> new Request.DistrustReplicas(
+                            ValueFields.ref(in),
+                            readTruncation(in),
+                            epoch(in),
+                            in.list("replicas", r -> r.int32("replica")),
+                            in.bool("raise"))),
+            new MessageType<>(
                     32,
                     "DESCRIBE_STOP",
                     Request.DescribeStop.class,
@@ -401,6 +424,15 @@ final class RequestTypes {
                 in.int64("attempt"),
                 in.int64("age ms"),
                 in.map("leader epochs", r -> r.int32("partition"), RequestTypes::epoch));
+    }
+
+    private static void writeTruncation(FieldWriter out, Request.Truncation m) {
+        ValueFields.partition(out, m.partition());
+        out.int64(m.offset());
+    }
+
+    private static Request.Truncation readTruncation(FieldReader in) throws BridgeException {
+        return new Request.Truncation(ValueFields.partition(in), in.int64("offset"));
     }
 
     private static List<UUID> topicIds(FieldReader in) throws BridgeException {

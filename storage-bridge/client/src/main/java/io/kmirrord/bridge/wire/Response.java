@@ -139,6 +139,9 @@ public sealed interface Response {
 
     record Marked(long offset, long logEndOffset) implements Response {}
 
+    /** The results of {@link Request.CheckTruncations}, in its order. */
+    record Obstacles(List<Obstacle> obstacles) implements Response {}
+
     /** The offsets of the first and the last mark of a stop. No record of a client lies between them. */
     record Marks(long first, long last) implements Response {
         public static final Marks NONE = new Marks(-1, -1);

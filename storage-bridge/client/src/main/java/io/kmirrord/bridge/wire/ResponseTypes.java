@@ -267,6 +267,12 @@ final class ResponseTypes {
                             in.bool("replicated"),
                             in.bool("control at LMO"),
                             readMarks(in))),
+            new MessageType<>(
+                    90,
+                    "OBSTACLES",
+                    Response.Obstacles.class,
+                    (out, m) -> out.list(m.obstacles(), (w, one) -> w.text(one.toText())),
+                    in -> new Response.Obstacles(in.list("obstacles", r -> Obstacle.parse(r.text("obstacle"))))),
             new MessageType<>(86, "MARKS", Response.Marks.class, ResponseTypes::writeMarks, ResponseTypes::readMarks));
 
     private static void writeMarks(FieldWriter out, Response.Marks m) {

@@ -119,7 +119,9 @@ public final class BrokerHooks implements HookTarget {
 
     @Override
     public boolean turnsAway(Object apis, Object request) {
-        return moved.turnsAway(apis, request) || confirms((KafkaApis) apis, request);
+        return moved.turnsAway(apis, request)
+                || confirms((KafkaApis) apis, request)
+                || TruncationQueries.serves(node, (KafkaApis) apis, request);
     }
 
     private boolean confirms(KafkaApis apis, Object request) {
@@ -160,6 +162,7 @@ public final class BrokerHooks implements HookTarget {
         follower.afterApplied((MetadataDelta) delta, (MetadataImage) image);
         resets.forgotten().expire();
         rejected.expire();
+        node.suspendedCleaning().expire();
         TopicsDelta topics = ((MetadataDelta) delta).topicsDelta();
         if (topics != null && !topics.deletedTopicIds().isEmpty()) {
             Predicate<String> exists = name -> ((MetadataImage) image).topics().getTopic(name) != null;
@@ -262,6 +265,9 @@ public final class BrokerHooks implements HookTarget {
     @Override
     public long uncleanableOffset(Object log, long offset) {
         UnifiedLog unifiedLog = (UnifiedLog) log;
+        if (node.suspendedCleaning().applies(unifiedLog)) {
+            return 0;
+        }
         return Math.min(
                 offset,
                 node.fences()

@@ -2,7 +2,10 @@
 package io.kmirrord.bridge.kafka;
 
 import java.util.Set;
+import kafka.server.BlockingSend;
+import kafka.server.KafkaConfig;
 import kafka.server.SharedServer;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.server.common.NodeToControllerChannelManager;
 
 /**
@@ -35,4 +38,7 @@ public interface BrokerLine {
      * @param retryMs after which a request that was not answered is given up
      */
     NodeToControllerChannelManager controllerChannel(SharedServer shared, int voter, long retryMs);
+
+    /** Returns a new connection to another broker, with the credentials of a replica fetcher. It connects with its first request. */
+    BlockingSend brokerChannel(KafkaConfig config, SharedServer shared, Node broker);
 }

@@ -6,13 +6,17 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Deque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kafka.cluster.Partition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Plugin;
 import org.apache.kafka.server.log.remote.storage.RemoteLogManager;
 import org.apache.kafka.server.log.remote.storage.RemoteLogMetadataManager;
 import org.apache.kafka.storage.internals.log.BatchMetadata;
 import org.apache.kafka.storage.internals.log.LocalLog;
+import org.apache.kafka.storage.internals.log.LogCleanerManager;
+import org.apache.kafka.storage.internals.log.LogCleaningState;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -24,7 +28,9 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
 public final class BrokerMembers {
     private static final Field PARTITION_LOCK = field(Partition.class, "leaderIsrUpdateLock");
     private static final Field FUTURE_LOG_LOCK = field(Partition.class, "futureLogLock");
-    private static final Method INCREMENT_HIGH_WATERMARK = incrementHighWatermark();
+    private static final Method INCREMENT_HIGH_WATERMARK =
+            method(Partition.class, "maybeIncrementLeaderHW", UnifiedLog.class, long.class);
+    private static final Method CLEANING_STATE = method(LogCleanerManager.class, "cleaningState", TopicPartition.class);
     private static final Field LOG_LOCK = field(UnifiedLog.class, "lock");
     private static final Field LOCAL_LOG = field(UnifiedLog.class, "localLog");
     private static final Field HIGHEST_UPLOADED = field(UnifiedLog.class, "highestOffsetInRemoteStorage");
@@ -51,8 +57,18 @@ public final class BrokerMembers {
 
     /** Raises the high watermark if the replicas allow; returns whether it did. The caller holds the read lock. */
     public static boolean maybeIncrementHighWatermark(Partition partition, UnifiedLog log, long nowMs) {
+        return (boolean) invoke(INCREMENT_HIGH_WATERMARK, partition, log, nowMs);
+    }
+
+    /** Returns whether a cleaning round of a log is in progress. */
+    public static boolean isCleaning(LogCleanerManager cleaner, TopicPartition partition) {
+        return invoke(CLEANING_STATE, cleaner, partition)
+                .equals(Optional.of(LogCleaningState.LOG_CLEANING_IN_PROGRESS));
+    }
+
+    private static Object invoke(Method method, Object owner, Object... arguments) {
         try {
-            return (boolean) INCREMENT_HIGH_WATERMARK.invoke(partition, log, nowMs);
+            return method.invoke(owner, arguments);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         } catch (InvocationTargetException e) {
@@ -120,9 +136,9 @@ public final class BrokerMembers {
         }
     }
 
-    private static Method incrementHighWatermark() {
+    private static Method method(Class<?> owner, String name, Class<?>... parameters) {
         try {
-            Method method = Partition.class.getDeclaredMethod("maybeIncrementLeaderHW", UnifiedLog.class, long.class);
+            Method method = owner.getDeclaredMethod(name, parameters);
             method.setAccessible(true);
             return method;
         } catch (NoSuchMethodException e) {

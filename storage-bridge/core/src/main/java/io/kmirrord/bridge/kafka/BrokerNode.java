@@ -23,12 +23,14 @@ public final class BrokerNode implements HelloState {
     private final FenceView fences = new FenceView();
     private final TransactionHook transactions = new TransactionHook(fences);
     private final Uploads uploads = new Uploads();
+    private final SuspendedCleaning suspendedCleaning = new SuspendedCleaning();
     private final List<ImageListener> imageListeners = new CopyOnWriteArrayList<>();
 
     private volatile @Nullable SharedServer sharedServer;
     private volatile @Nullable ReplicaManager replicaManager;
     private volatile @Nullable QuorumController controller;
     private volatile ControllerEnvelope.@Nullable Service controllerService;
+    private volatile TruncationQueries.@Nullable Service truncationService;
     private volatile MovableClients movable = MovableClients.ALL;
 
     public BrokerNode(BrokerLine line) {
@@ -60,6 +62,19 @@ public final class BrokerNode implements HelloState {
 
     public Uploads uploads() {
         return uploads;
+    }
+
+    public SuspendedCleaning suspendedCleaning() {
+        return suspendedCleaning;
+    }
+
+    /** From now on, truncation queries on the broker's listeners are served. */
+    public void serveTruncationQueries(TruncationQueries.Service service) {
+        truncationService = service;
+    }
+
+    TruncationQueries.@Nullable Service truncationService() {
+        return truncationService;
     }
 
     public TransactionHook transactions() {

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.kafka;
 
 import kafka.server.KafkaApis;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
@@ -18,4 +19,7 @@ public interface ClientLine {
 
     /** Closes the connection of a request without a response. */
     void disconnect(KafkaApis apis, Object request);
+
+    /** Returns whether the sender of a request may run an operation on the cluster resource. */
+    boolean authorizesOnCluster(KafkaApis apis, Object request, AclOperation operation);
 }

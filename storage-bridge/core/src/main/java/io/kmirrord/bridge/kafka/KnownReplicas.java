@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -16,16 +16,37 @@ import org.jspecify.annotations.Nullable;
  * Replicas of one partition of a mirrored topic whose logs are good, as the metadata log holds them
  * (hazards.md#returning-replica). A replica is trusted from the start of the mirror, or from when it was first in sync
  * after it had been assigned; before that it is joining, and whatever it brings along from an earlier life is not to be
- * relied on. Immutable.
+ * relied on. A replica that misses a truncation is joining again, but keeps its log below that offset. Immutable.
  *
  * @param since for each replica the leader epoch at which it was found to be joining, or {@link #TRUSTED}
+ * @param missed for the joining replicas that may keep a part of their log, ascending by epoch and offset. A list is dropped unless it
+ *     ends with the replica's epoch in {@code since}, because an older controller changes only that
  */
-public record KnownReplicas(SortedMap<Integer, Integer> since) {
+public record KnownReplicas(SortedMap<Integer, Integer> since, SortedMap<Integer, List<Missed>> missed) {
     /** Stands for the epoch of a replica that is not joining any more. */
     public static final int TRUSTED = -1;
 
+    /** Older ones are merged, which only makes a replica truncate more. */
+    private static final int MAX_MISSED = 3;
+
+    /** A log is invalid from {@code offset} on, unless it was valid in leader epoch {@code epoch} or later. */
+    public record Missed(int epoch, long offset) {}
+
     public KnownReplicas {
+        SortedMap<Integer, List<Missed>> current = new TreeMap<>();
+        for (Map.Entry<Integer, List<Missed>> replica : missed.entrySet()) {
+            Missed last = replica.getValue().get(replica.getValue().size() - 1);
+            if (last.offset() > 0 && last.epoch() == since.getOrDefault(replica.getKey(), TRUSTED)) {
+                current.put(replica.getKey(), List.copyOf(replica.getValue()));
+            }
+        }
         since = Collections.unmodifiableSortedMap(new TreeMap<>(since));
+        missed = Collections.unmodifiableSortedMap(current);
+    }
+
+    /** Creates a record in which joining replicas keep nothing. */
+    public KnownReplicas(SortedMap<Integer, Integer> since) {
+        this(since, new TreeMap<>());
     }
 
     /** Returns what holds of a partition that was just created or was never mirrored before: all are trusted. */
@@ -50,20 +71,50 @@ public record KnownReplicas(SortedMap<Integer, Integer> since) {
             boolean good = contains(now.isr, replica) || contains(now.elr, replica);
             since.put(replica, good ? TRUSTED : before != null ? before : Integer.valueOf(now.leaderEpoch));
         }
-        return new KnownReplicas(since);
+        return new KnownReplicas(since, present.missed);
     }
 
-    /** Returns the replicas that are not trusted. */
-    public List<Integer> joining() {
-        return since.entrySet().stream()
-                .filter(replica -> replica.getValue() != TRUSTED)
-                .map(Map.Entry::getKey)
-                .toList();
+    /** Returns this record after an assigned replica has missed a truncation to an offset. */
+    public KnownReplicas distrusting(int replica, int leaderEpoch, long offset) {
+        int epoch = Math.max(leaderEpoch, since.getOrDefault(replica, TRUSTED));
+        if (truncates(replica, epoch - 1, epoch, offset)) {
+            return this;
+        }
+        List<Missed> all = new ArrayList<>(missedBy(replica));
+        all.removeIf(earlier -> earlier.offset() >= offset);
+        all.add(new Missed(epoch, offset));
+        if (all.size() > MAX_MISSED) {
+            Missed oldest = all.remove(0);
+            all.set(0, new Missed(all.get(0).epoch(), oldest.offset()));
+        }
+        SortedMap<Integer, Integer> nextSince = new TreeMap<>(since);
+        nextSince.put(replica, epoch);
+        SortedMap<Integer, List<Missed>> nextMissed = new TreeMap<>(missed);
+        nextMissed.put(replica, all);
+        return new KnownReplicas(nextSince, nextMissed);
     }
 
-    /** Returns true if exactly these replicas are assigned, and all of them are trusted. */
-    public boolean trustsExactly(Set<Integer> assigned) {
-        return since.keySet().equals(assigned) && joining().isEmpty();
+    private List<Missed> missedBy(int replica) {
+        int epoch = since.getOrDefault(replica, TRUSTED);
+        return epoch == TRUSTED ? List.of() : missed.getOrDefault(replica, List.of(new Missed(epoch, 0)));
+    }
+
+    /**
+     * Returns whether a replica, before it fetches in {@code leaderEpoch}, drops everything from an offset on that it has fetched up to
+     * {@code staleEpoch}.
+     */
+    public boolean truncates(int replica, int staleEpoch, int leaderEpoch, long offset) {
+        return missedBy(replica).stream()
+                .anyMatch(one -> one.epoch() > staleEpoch && one.epoch() <= leaderEpoch && one.offset() <= offset);
+    }
+
+    /** Returns the offset to which a replica with the verdict {@link Verdict#TRUNCATE} must truncate; 0 to empty its log. */
+    long validEnd(int replica, int goodSince) {
+        return missedBy(replica).stream()
+                .filter(one -> one.epoch() > goodSince)
+                .mapToLong(Missed::offset)
+                .min()
+                .orElse(0);
     }
 
     /** Decisions on the log of a replica that becomes a follower. */
@@ -71,8 +122,8 @@ public record KnownReplicas(SortedMap<Integer, Integer> since) {
         KEEP,
         /** As {@link #KEEP}, whatever the metadata still says: it is in sync, or may be needed as a leader. */
         KEEP_AS_GOOD,
-        /** Starts again from nothing, as if its broker had been up when the replica was taken off the assignment. */
-        EMPTY
+        /** Only the log below {@link #validEnd} is valid. */
+        TRUNCATE
     }
 
     /**
@@ -94,7 +145,7 @@ public record KnownReplicas(SortedMap<Integer, Integer> since) {
         // Without a leader there is nobody to copy from, and this log may be all that is left.
         boolean nobodyElse = now.leader < 0 || now.leader == replica;
         int joined = since == null ? now.leaderEpoch : since;
-        return nobodyElse || goodSince >= joined ? Verdict.KEEP : Verdict.EMPTY;
+        return nobodyElse || goodSince >= joined ? Verdict.KEEP : Verdict.TRUNCATE;
     }
 
     private static boolean contains(int[] nodes, int node) {

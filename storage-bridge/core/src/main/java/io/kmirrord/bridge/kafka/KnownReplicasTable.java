@@ -5,7 +5,10 @@ import io.kmirrord.bridge.kafka.KnownReplicasText.Chunk;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +17,7 @@ record KnownReplicasTable(Map<Chunk, Value> values) {
     static final KnownReplicasTable EMPTY = new KnownReplicasTable(Map.of());
 
     /** A stored value and what it says; nothing if it cannot be read. */
-    record Value(String text, Map<Integer, KnownReplicas> partitions) {}
+    record Value(String text, @Nullable String missed, Map<Integer, KnownReplicas> partitions) {}
 
     KnownReplicasTable {
         values = Map.copyOf(values);
@@ -28,6 +31,11 @@ record KnownReplicasTable(Map<Chunk, Value> values) {
     KnownReplicasTable read(Map<String, String> configs, List<String> problems) {
         Map<Chunk, Value> next = new HashMap<>();
         configs.forEach((key, text) -> {
+            Chunk orphan = Chunk.parse(MissedTruncationsText.CONFIG_PREFIX, key);
+            if (orphan != null && !configs.containsKey(orphan.key())) {
+                // An older controller has deleted the topic. Listing the chunk has the key removed.
+                next.put(orphan, new Value("", text, Map.of()));
+            }
             if (!key.startsWith(KnownReplicasText.CONFIG_PREFIX)) {
                 return;
             }
@@ -37,18 +45,22 @@ record KnownReplicasTable(Map<Chunk, Value> values) {
                 return;
             }
             Value before = values.get(chunk);
-            next.put(chunk, before != null && before.text.equals(text) ? before : parse(key, text, problems));
+            String missed = configs.get(MissedTruncationsText.key(chunk));
+            boolean same = before != null && before.text.equals(text) && Objects.equals(before.missed, missed);
+            next.put(chunk, before != null && same ? before : parse(key, text, missed, problems));
         });
         return new KnownReplicasTable(next);
     }
 
-    private static Value parse(String key, String text, List<String> problems) {
+    private static Value parse(String key, String text, @Nullable String missed, List<String> problems) {
+        SortedMap<Integer, KnownReplicas> partitions = new TreeMap<>();
         try {
-            return new Value(text, KnownReplicasText.parse(text));
+            partitions = KnownReplicasText.parse(text);
+            return new Value(text, missed, MissedTruncationsText.addTo(partitions, missed));
         } catch (IllegalArgumentException e) {
             problems.add("the replicas in " + key + " are unknown, so truncations that depend on them are rejected: "
                     + e.getMessage());
-            return new Value(text, Map.of());
+            return new Value(text, missed, partitions);
         }
     }
 

@@ -22,6 +22,8 @@ public final class ReflectiveMembers {
                     "org.apache.kafka.server.log.remote.storage.RemoteLogManager",
                     "remoteLogMetadataManagerPlugin",
                     "Lorg/apache/kafka/common/internals/Plugin;"),
+            DeclaredMember.method(
+                    STORAGE + "LogCleanerManager", "cleaningState", "\\(L.*/TopicPartition;\\)Ljava/util/Optional;"),
             DeclaredMember.field(STORAGE + "ProducerStateManager", "producers", "Ljava/util/Map;"),
             DeclaredMember.field(STORAGE + "ProducerStateManager", "producerIdCount", "I"),
             DeclaredMember.field(STORAGE + "ProducerStateEntry", "batchMetadata", "Ljava/util/Deque;"),

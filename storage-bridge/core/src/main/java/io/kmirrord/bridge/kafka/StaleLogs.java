@@ -3,6 +3,7 @@ package io.kmirrord.bridge.kafka;
 
 import java.lang.ref.WeakReference;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.storage.internals.log.LogCleaner;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +26,8 @@ import scala.jdk.javaapi.CollectionConverters;
  * Empties the log of a replica that was taken off the assignment and put back while its broker was down, or did not
  * notice (hazards.md#returning-replica). Kafka removes a log whose replica is not assigned when it meets it, and takes
  * any other for a good one; under a cut in between the log holds what was cut, which nothing distinguishes from what
- * followed if the epochs are the same. Called by the thread that applies metadata.
+ * followed if the epochs are the same. Also truncates the log of a replica that missed a truncation (decision 0004).
+ * Called by the thread that applies metadata.
  */
 final class StaleLogs {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
@@ -67,10 +70,10 @@ final class StaleLogs {
                 }
             }
             case KEEP_AS_GOOD -> good.put(name, new Good(new WeakReference<>(log), epoch));
-            case EMPTY -> {
-                if (log.logEndOffset() > 0 || partition.futureLog().isDefined()) {
-                    empty(partition, log, registration);
-                }
+            case TRUNCATE -> {
+                long end = known == null ? 0 : known.validEnd(node.nodeId(), goodSince(name, log));
+                removeFetchers(name);
+                truncate(partition, end, registration);
                 good.put(name, new Good(new WeakReference<>(log), epoch));
             }
         }
@@ -81,11 +84,69 @@ final class StaleLogs {
         return known == null || known.log.get() != log ? KnownReplicas.TRUSTED : known.leaderEpoch;
     }
 
-    /** The fetchers first: an answer that was on its way would be appended behind a gap. */
+    private void truncate(Partition partition, long end, PartitionRegistration registration) {
+        UnifiedLog log = partition.localLogOrException();
+        // At exactly that offset, the broker may have died between the truncation and the check of its result.
+        if (log.logEndOffset() < end || (log.logEndOffset() == end && !hasCleanableTransaction(log))) {
+            // A former leader's epoch without records would be above those that follow.
+            EpochTrim.barrier(partition, () -> true);
+            return;
+        }
+        if (partition.futureLog().isDefined()) {
+            partition.truncateFullyAndStartAt(0, true, Optional.empty());
+        }
+        if (!keepsBelow(partition, log, end)) {
+            empty(partition, log, registration);
+        }
+    }
+
+    /**
+     * Truncates the log, and returns whether what remains is complete. The cleaner's checkpoint cannot show that, because a broker that
+     * dies in a cleaning round records nothing. But no round reads the active segment, except for the markers of older transactions.
+     */
+    private boolean keepsBelow(Partition partition, UnifiedLog log, long end) {
+        long active = log.activeSegment().baseOffset();
+        boolean compacted = isCleanable(log);
+        long start = Math.max(log.logStartOffset(), log.logSegments().get(0).baseOffset());
+        if (end <= start
+                || (compacted
+                        && (end < active
+                                || log.producerStateManager()
+                                        .fetchSnapshot(active)
+                                        .isEmpty()))) {
+            return false;
+        }
+        LOG.info(
+                "{}: this replica missed a truncation to offset {}; its log ends at {} and is truncated now",
+                partition.topicPartition(),
+                end,
+                log.logEndOffset());
+        partition.truncateTo(end, false);
+        return !hasCleanableTransaction(log);
+    }
+
+    /** Returns whether an open transaction has records below the active segment of a compacted log. */
+    private boolean hasCleanableTransaction(UnifiedLog log) {
+        long active = log.activeSegment().baseOffset();
+        return log.activeProducers().stream()
+                        .anyMatch(one -> one.currentTxnStartOffset() >= 0 && one.currentTxnStartOffset() < active)
+                && isCleanable(log);
+    }
+
+    private boolean isCleanable(UnifiedLog log) {
+        return log.numberOfSegments() > 1 && (log.config().compact || wasCompacted(log));
+    }
+
+    private boolean wasCompacted(UnifiedLog log) {
+        LogCleaner cleaner = node.line().partition().cleaner(replicaManager());
+        return cleaner != null
+                && cleaner.cleanerManager().allCleanerCheckpoints().containsKey(log.topicPartition());
+    }
+
     private void empty(Partition partition, UnifiedLog log, PartitionRegistration registration) {
         TopicPartition name = partition.topicPartition();
         LOG.warn(
-                "{}: this replica is joining with a log ([{}, {}), epochs {}) that predates its assignment;"
+                "{}: this replica is joining with a log ([{}, {}), epochs {}) that predates its assignment or a truncation;"
                         + " the log is emptied and replicated from scratch from leader {} (leader epoch {})",
                 name,
                 log.logStartOffset(),
@@ -93,17 +154,18 @@ final class StaleLogs {
                 node.line().partition().epochs(log),
                 registration.leader,
                 registration.leaderEpoch);
-        ReplicaManager replicaManager = node.replicaManagerOrNull();
-        if (replicaManager == null) {
-            throw new IllegalStateException("a follower was made on a node that is no broker: " + name);
-        }
-        scala.collection.Set<TopicPartition> names = CollectionConverters.asScala(Set.of(name));
-        replicaManager.replicaFetcherManager().removeFetcherForPartitions(names);
-        replicaManager.replicaAlterLogDirsManager().removeFetcherForPartitions(names);
-        if (partition.futureLog().isDefined()) {
-            partition.truncateFullyAndStartAt(0, true, Optional.empty());
-        }
         partition.truncateFullyAndStartAt(0, false, Optional.empty());
+    }
+
+    /** A response that is in flight would be appended after the truncation. */
+    private void removeFetchers(TopicPartition name) {
+        scala.collection.Set<TopicPartition> names = CollectionConverters.asScala(Set.of(name));
+        replicaManager().replicaFetcherManager().removeFetcherForPartitions(names);
+        replicaManager().replicaAlterLogDirsManager().removeFetcherForPartitions(names);
+    }
+
+    private ReplicaManager replicaManager() {
+        return Objects.requireNonNull(node.replicaManagerOrNull(), "a follower on a node that is no broker");
     }
 
     /** Forgets the topics that no longer exist. */

@@ -66,7 +66,11 @@ final class Dispatcher {
         if (request.isForController() || request instanceof Request.CheckControllers) {
             return controllerPool;
         }
-        return request instanceof Request.Await || request instanceof Request.RestartAt ? waitPool : operationPool;
+        boolean waits = request instanceof Request.Await
+                || request instanceof Request.RestartAt
+                || request instanceof Request.Truncate
+                || request instanceof Request.CheckTruncations;
+        return waits ? waitPool : operationPool;
     }
 
     private void run(Connection connection, long correlationId, Request request, BodyBuffer body) {

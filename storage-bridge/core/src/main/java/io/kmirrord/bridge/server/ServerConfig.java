@@ -16,7 +16,7 @@ import java.util.Set;
  * buffer.memory.bytes     bodies of requests, direct memory; default 67108864
  * max.frame.bytes         largest frame either way, at most buffer.memory.bytes; default 33554432
  * operation.threads       1 to 64; default 4
- * wait.threads            threads for AWAIT and RESTART_AT, 1 to 256; default 32
+ * wait.threads            threads for operations that wait for replicas, 1 to 256; default 32
  * max.connections         1 to 1000; default 64
  * max.requests.in.flight  1 to 100000; default 4096
  * frame.timeout.ms        time for a begun frame, and for the peer to read an answer, 100 to 600000; default 30000

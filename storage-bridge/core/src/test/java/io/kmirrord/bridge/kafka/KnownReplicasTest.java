@@ -2,11 +2,12 @@
 package io.kmirrord.bridge.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.bridge.kafka.KnownReplicas.Verdict;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.Uuid;
@@ -74,26 +75,61 @@ final class KnownReplicasTest {
     }
 
     @Test
-    void aCutTrustsWhatIsRecordedOfExactlyTheAssignedReplicas() {
-        assertThat(BOTH.trustsExactly(Set.of(1, 2))).isTrue();
-        assertThat(BOTH.trustsExactly(Set.of(1))).as("one left, unrecorded").isFalse();
-        assertThat(BOTH.trustsExactly(Set.of(1, 2, 3))).isFalse();
-        assertThat(joining(3, 7).trustsExactly(Set.of(1, 2, 3))).isFalse();
-        assertThat(joining(3, 7).joining()).containsExactly(3);
+    void aReplicaTruncatesToTheLowestOffsetThatItHasMissedUntilItIsInSync() {
+        KnownReplicas twice = BOTH.distrusting(2, 5, 100).distrusting(2, 8, 300);
+        assertThat(twice.validEnd(2, KnownReplicas.TRUSTED)).isEqualTo(100);
+        assertThat(twice.validEnd(2, 5)).as("it has applied the first").isEqualTo(300);
+        assertThat(twice.distrusting(2, 9, 50).validEnd(2, 8)).isEqualTo(50);
+        assertThat(KnownReplicas.next(twice, partition(1, 9, List.of(1), 1, 2))).isEqualTo(twice);
+        assertThat(KnownReplicas.next(twice, partition(1, 9, List.of(1, 2), 1, 2)))
+                .isEqualTo(BOTH);
+    }
+
+    @Test
+    void aReassignmentKeepsItsProgressBelowATruncationButNoEarlierLog() {
+        KnownReplicas known = joining(3, 7).distrusting(3, 6, 100).distrusting(3, 8, 100);
+        assertThat(known.validEnd(3, 7)).isEqualTo(100);
+        assertThat(known.validEnd(3, KnownReplicas.TRUSTED)).isZero();
+    }
+
+    @Test
+    void theRecordStaysSmallAndNeverKeepsTooMuch() {
+        KnownReplicas known = BOTH;
+        for (int epoch = 1; epoch <= 20; epoch++) {
+            known = known.distrusting(2, epoch, epoch * 10L);
+        }
+        assertThat(known.missed().get(2)).hasSize(3);
+        for (int good = 0; good < 20; good++) {
+            assertThat(known.validEnd(2, good)).isBetween(10L, (good + 1) * 10L);
+        }
+    }
+
+    @Test
+    void anOlderBridgeEmptiesTheLogAndAnOlderControllersChangeVoidsTheOffset() {
+        SortedMap<Integer, KnownReplicas> chunk = new TreeMap<>(Map.of(4, BOTH.distrusting(2, 5, 100)));
+        String missed = MissedTruncationsText.of(chunk);
+        assertThat(KnownReplicasText.of(chunk)).isEqualTo("v1;4=1,2+5");
+        assertThat(missed).isEqualTo("v1;4,2,5,100");
+        assertThat(MissedTruncationsText.addTo(KnownReplicasText.parse("v1;4=1,2+5"), missed))
+                .isEqualTo(chunk);
+        assertThat(MissedTruncationsText.addTo(KnownReplicasText.parse("v1;4=1,2+6"), missed))
+                .containsEntry(4, joining(2, 6));
+        assertThatThrownBy(() -> MissedTruncationsText.addTo(chunk, "v1;4,2,-5"))
+                .hasMessageContaining("v1;4,2,-5");
     }
 
     @Test
     void theLogOfAJoiningReplicaIsEmptiedOncePerJoining() {
         PartitionRegistration now = partition(1, 9, List.of(1, 2), 1, 2, 3);
         assertThat(KnownReplicas.judge(joining(3, 7), now, 3, KnownReplicas.TRUSTED))
-                .isEqualTo(Verdict.EMPTY);
+                .isEqualTo(Verdict.TRUNCATE);
         assertThat(KnownReplicas.judge(joining(3, 7), now, 3, 7)).isEqualTo(Verdict.KEEP);
         assertThat(KnownReplicas.judge(joining(3, 7), now, 3, 6))
                 .as("good in an earlier stay, which ended before it was recorded again")
-                .isEqualTo(Verdict.EMPTY);
+                .isEqualTo(Verdict.TRUNCATE);
         assertThat(KnownReplicas.judge(BOTH, now, 3, KnownReplicas.TRUSTED))
                 .as("not recorded yet")
-                .isEqualTo(Verdict.EMPTY);
+                .isEqualTo(Verdict.TRUNCATE);
         assertThat(KnownReplicas.judge(BOTH, now, 3, 9)).isEqualTo(Verdict.KEEP);
     }
 

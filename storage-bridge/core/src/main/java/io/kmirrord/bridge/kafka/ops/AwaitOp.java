@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** Serves AWAIT. It polls the replicas, and holds no lock between two checks. Thread-safe. */
 final class AwaitOp {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long DISTRUST_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Replicas replicas;
+    private final AbsentReplicas absent;
 
-    AwaitOp(Replicas replicas) {
+    AwaitOp(Replicas replicas, AbsentReplicas absent) {
+        this.absent = absent;
         this.replicas = replicas;
     }
 
@@ -30,6 +33,9 @@ final class AwaitOp {
         Replica replica = replicas.find(request.partition());
         replica.checkMirrored();
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs()));
+        if (request.minHighWatermark() < 0) {
+            barrier(replica, request.leaderEpoch(), deadline);
+        }
         while (true) {
             Check check = check(replica, request);
             if (check.raised()) {
@@ -55,19 +61,10 @@ final class AwaitOp {
                 boolean raised = replica.maybeIncrementHighWatermark(log);
                 long highWatermark = log.highWatermark();
                 Response.Awaited now = new Response.Awaited(log.logEndOffset(), highWatermark);
-                if (request.minHighWatermark() >= 0) {
-                    return highWatermark >= request.minHighWatermark()
-                            ? new Check(now, "", raised)
-                            : new Check(
-                                    null,
-                                    missingHighWatermark(replica, highWatermark, request.minHighWatermark()),
-                                    raised);
-                }
-                CutBarrier.Lagging lagging = replica.lagging();
-                CutBarrier barrier = replica.slot().barrier();
-                return barrier == null || lagging.awaited().isEmpty()
+                return highWatermark >= request.minHighWatermark()
                         ? new Check(now, "", raised)
-                        : new Check(null, replica.name() + ": " + barrier.describe(lagging.awaited()), raised);
+                        : new Check(
+                                null, missingHighWatermark(replica, highWatermark, request.minHighWatermark()), raised);
             } finally {
                 lock.unlock();
             }
@@ -87,30 +84,42 @@ final class AwaitOp {
     }
 
     /**
-     * Waits for the barrier of a step of RESTART_AT.
+     * Waits for the barrier of a truncation, or of a step of RESTART_AT.
      *
-     * @throws BridgeException {@link ErrorCode#TIMEOUT} naming the replicas; the step stays done and appends stay held
+     * @throws BridgeException {@link ErrorCode#TIMEOUT} naming the replicas; the step stays done and appends stay held. {@link
+     *     ErrorCode#FENCED_LEADER_EPOCH} once out-of-sync replicas have been recorded as untrusted
      */
     void barrier(Replica replica, int leaderEpoch, long deadlineNanos) throws BridgeException {
-        while (true) {
-            String missing;
-            synchronized (replica.slot()) {
-                Lock lock = replica.readLock();
-                lock.lock();
-                try {
-                    replica.checkLeads(leaderEpoch);
-                    CutBarrier.Lagging lagging = replica.lagging();
-                    CutBarrier barrier = replica.slot().barrier();
-                    if (barrier == null || lagging.awaited().isEmpty()) {
-                        return;
-                    }
-                    missing = replica.name() + ": " + barrier.describe(lagging.awaited())
-                            + "; send RESTART_AT again to continue";
-                } finally {
-                    lock.unlock();
-                }
+        long distrustNanos = System.nanoTime();
+        for (Pending pending = pending(replica, leaderEpoch);
+                pending != null;
+                pending = pending(replica, leaderEpoch)) {
+            // The controller skips a replica that has just joined the ISR, and that replica can leave it again.
+            if (pending.onlyOutOfSync() && System.nanoTime() - distrustNanos >= 0) {
+                // All of them, because an earlier record does not count in the new epoch.
+                absent.after(replica, leaderEpoch, pending.barrier().validEnd(), replica.outOfSync());
+                distrustNanos = System.nanoTime() + DISTRUST_AGAIN_NANOS;
             }
-            pause(deadlineNanos, missing);
+            pause(deadlineNanos, replica.name() + ": " + pending.barrier().describe(pending.replicas()));
+        }
+    }
+
+    private record Pending(CutBarrier barrier, List<Integer> replicas, boolean onlyOutOfSync) {}
+
+    private static @Nullable Pending pending(Replica replica, int leaderEpoch) throws BridgeException {
+        synchronized (replica.slot()) {
+            Lock lock = replica.readLock();
+            lock.lock();
+            try {
+                replica.checkLeads(leaderEpoch);
+                List<Integer> awaited = replica.lagging().awaited();
+                CutBarrier barrier = replica.slot().barrier();
+                return barrier == null || awaited.isEmpty()
+                        ? null
+                        : new Pending(barrier, awaited, replica.outOfSync().containsAll(awaited));
+            } finally {
+                lock.unlock();
+            }
         }
     }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
+import io.kmirrord.bridge.kafka.BrokerMembers;
 import io.kmirrord.bridge.kafka.BrokerNode;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
-import io.kmirrord.bridge.wire.Response;
 import java.io.File;
 import java.io.IOException;
 import java.util.List;
@@ -53,6 +53,12 @@ final class CleanerGuard {
         }
         cleaner.abortAndPauseCleaning(replica.name());
         return new Pause(replica.name(), cleaner, checkpoints());
+    }
+
+    /** Returns whether a cleaning round of a log is in progress. Its result is not in the checkpoints yet. */
+    boolean isCleaning(Replica replica) throws BridgeException {
+        LogCleaner cleaner = node.line().partition().cleaner(node.replicaManager());
+        return cleaner != null && BrokerMembers.isCleaning(cleaner.cleanerManager(), replica.name());
     }
 
     /**
@@ -122,20 +128,17 @@ final class CleanerGuard {
 
         /**
          * Returns the offset of a removed marker whose transaction the cleaner may have reached, or -1. The checkpoint alone does
-         * not bound the cleaner: an aborted round replaces segments and records nothing. A cleaner limit does, and the producer
+         * not bound the cleaner: an aborted round replaces segments and records nothing. A cleaner limit or the active segment does, and the producer
          * snapshot at that bound names the transactions that started below it.
          */
-        private static long markerActedOn(Replica replica, UnifiedLog log, long passed, long offset)
+        static long markerActedOn(Replica replica, UnifiedLog log, long passed, long offset)
                 throws IOException, BridgeException {
             ReopenedTransactions.Log batches = from -> replica.line().read(log, from, SCAN_BYTES);
-            long limit = replica.cleanerLimit();
-            if (limit != Response.CleanerLimits.NONE) {
-                long bound = bound(
-                        log.logSegments().stream().map(LogSegment::baseOffset).toList(), passed, limit);
-                Set<Long> open = bound > offset ? null : openAt(log, bound);
-                if (open != null) {
-                    return ReopenedTransactions.firstMarkerOf(open, batches, bound, offset, log.logEndOffset());
-                }
+            long bound = bound(
+                    log.logSegments().stream().map(LogSegment::baseOffset).toList(), passed, replica.cleanerLimit());
+            Set<Long> open = bound > offset ? null : openAt(log, bound);
+            if (open != null) {
+                return ReopenedTransactions.firstMarkerOf(open, batches, bound, offset, log.logEndOffset());
             }
             return ReopenedTransactions.firstMarker(batches, offset, log.logEndOffset());
         }

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
+import io.kmirrord.bridge.kafka.KnownReplicas;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out when no follower can still append what a cut removed: a response with the old data may be on its way while the leader has the
@@ -14,6 +16,8 @@ import java.util.Map;
  * fetch may have read before the cut and be recorded after it, since Kafka reads under the partition's lock and records
  * after it (Partition .fetchRecords). The fetch after that one was sent later, so two changes since the cut always
  * suffice. One suffices where the follower had fetched above the cut: it comes back to the cut only after it truncated.
+ *
+ * <p>A barrier ends with its leader epoch, because the daemon repeats an unfinished truncation in the next one.
  *
  * <p>Confined to the lock of its {@link PartitionSlot}; snapshots are taken under the partition's lock.
  */
@@ -25,8 +29,10 @@ final class CutBarrier {
     enum Kind {
         /** A cut. */
         CUT,
-        /** A cut that an earlier leader made. It ends with this leadership, as whoever leads next repeats it. */
+        /** A cut that was made in an earlier leader epoch. */
         REPEATED,
+        /** Nothing was removed, but a former leader can have a longer log. One fetch shows that it has not. */
+        UNCHANGED,
         /** First half of RESTART_AT: the log is empty and starts at 0. */
         EMPTIED,
         /** Second half of RESTART_AT: the log is empty and starts at the requested offset. */
@@ -51,7 +57,8 @@ final class CutBarrier {
     private final int highestEpochCut;
     private final boolean assignedMustPass;
     private final Map<Integer, Progress> followers = new HashMap<>();
-    private int leaderEpoch;
+    private final int leaderEpoch;
+    private final int staleEpoch;
 
     /**
      * Starts a barrier.
@@ -59,15 +66,35 @@ final class CutBarrier {
      * @param offset log end offset after the cut
      * @param highestEpochCut highest epoch that a replica may still hold above the offset, -1 for none
      * @param assignedMustPass true if followers that are not in sync are awaited as well
+     * @param staleEpoch the last leader epoch in which a replica can have fetched what was removed
      * @param seen every remote replica, taken under the write lock that the cut was made under
      */
     CutBarrier(
-            Kind kind, long offset, int highestEpochCut, boolean assignedMustPass, int leaderEpoch, List<Seen> seen) {
+            Kind kind,
+            long offset,
+            int highestEpochCut,
+            boolean assignedMustPass,
+            int leaderEpoch,
+            int staleEpoch,
+            List<Seen> seen) {
         this.kind = kind;
         this.offset = offset;
         this.highestEpochCut = highestEpochCut;
         this.assignedMustPass = assignedMustPass;
-        restart(leaderEpoch, seen);
+        this.leaderEpoch = leaderEpoch;
+        this.staleEpoch = staleEpoch;
+        for (Seen follower : seen) {
+            followers.put(follower.nodeId(), new Progress(follower.state(), follower.fetchOffset()));
+        }
+    }
+
+    int staleEpoch() {
+        return staleEpoch;
+    }
+
+    /** Returns the offset to which a replica that has not passed must truncate. */
+    long validEnd() {
+        return isCut() ? offset : 0;
     }
 
     long offset() {
@@ -81,24 +108,16 @@ final class CutBarrier {
 
     /** Returns whether it holds appends until followers that are not in sync have passed, too. */
     boolean awaitsAll() {
-        return assignedMustPass;
+        return assignedMustPass && kind != Kind.UNCHANGED;
     }
 
     /** Returns whether a leader of this epoch has nothing to do with it any more. */
     boolean isOver(int epoch) {
-        return kind == Kind.REPEATED && epoch != leaderEpoch;
+        return epoch != leaderEpoch;
     }
 
     private boolean isCut() {
-        return kind == Kind.CUT || kind == Kind.REPEATED;
-    }
-
-    private void restart(int epoch, List<Seen> seen) {
-        leaderEpoch = epoch;
-        followers.clear();
-        for (Seen follower : seen) {
-            followers.put(follower.nodeId(), new Progress(follower.state(), follower.fetchOffset()));
-        }
+        return kind != Kind.EMPTIED && kind != Kind.STARTED;
     }
 
     /**
@@ -114,13 +133,10 @@ final class CutBarrier {
     /**
      * Checks the followers again.
      *
-     * @param epoch present leader epoch: a new one resets the state objects, and the counting begins anew
+     * @param known shows which replicas will truncate before they fetch; null if nothing is recorded
      * @param seen every remote replica, taken under the read lock
      */
-    Lagging lagging(int epoch, List<Seen> seen) {
-        if (epoch != leaderEpoch) {
-            restart(epoch, seen);
-        }
+    Lagging lagging(@Nullable KnownReplicas known, List<Seen> seen) {
         followers.keySet().retainAll(seen.stream().map(Seen::nodeId).toList());
         Lagging lagging = new Lagging(new ArrayList<>(), new ArrayList<>());
         for (Seen now : seen) {
@@ -134,7 +150,10 @@ final class CutBarrier {
                 progress.last = now.state();
                 progress.changes++;
             }
-            if (!passed(progress, now)) {
+            boolean distrusted = !now.inSync()
+                    && known != null
+                    && known.truncates(now.nodeId(), staleEpoch, leaderEpoch, validEnd());
+            if (!distrusted && !passed(progress, now)) {
                 lagging.all().add(now.nodeId());
                 if (assignedMustPass || now.inSync()) {
                     lagging.awaited().add(now.nodeId());
@@ -150,6 +169,9 @@ final class CutBarrier {
         }
         if (kind == Kind.STARTED) {
             return now.fetchOffset() >= offset;
+        }
+        if (kind == Kind.UNCHANGED) {
+            return true;
         }
         boolean cameDown = progress.offsetAtCut > offset && now.fetchOffset() <= offset;
         return cameDown || progress.changes >= 2;

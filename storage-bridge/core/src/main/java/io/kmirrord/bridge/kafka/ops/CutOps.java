@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
-import io.kmirrord.bridge.kafka.KnownReplicas;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.MirrorRef;
@@ -13,10 +12,11 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Lock;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.Option;
 
 /**
@@ -24,14 +24,29 @@ import scala.Option;
  * partition's write lock (hazards.md#proof-of-a-cut). Thread-safe.
  */
 final class CutOps {
-    private static final Set<Phase> CUTTABLE = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
+    static final Set<Phase> CUTTABLE = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
+
+    /** Each truncation can scan a segment while it holds the partition's lock. */
+    private final Semaphore concurrent = new Semaphore(4);
 
     private final Replicas replicas;
     private final CleanerGuard cleaner;
     private final TierGuard tiers;
     private final RecoveryPoints recoveryPoints;
+    private final AbsentReplicas absent;
+    private final TruncationChecks checks;
 
-    CutOps(Replicas replicas, CleanerGuard cleaner, TierGuard tiers, RecoveryPoints recoveryPoints) {
+    CutOps(
+            Replicas replicas,
+            CleanerGuard cleaner,
+            TierGuard tiers,
+            RecoveryPoints recoveryPoints,
+            AbsentReplicas absent,
+            TruncationChecks checks) {
+        this.absent = absent;
+        this.checks = checks;
         this.replicas = replicas;
         this.cleaner = cleaner;
         this.tiers = tiers;
@@ -43,18 +58,14 @@ final class CutOps {
         // Again under the lock; here so that nobody else's cleaner is paused.
         replica.checkFence(request.ref(), CUTTABLE);
         Response.Cut cut;
-        synchronized (replica.slot()) {
-            try (CleanerGuard.Pause pause = cleaner.pause(replica);
-                    TierGuard.Pause uploads = tiers.pause(replica)) {
-                uploads.checkTruncation(request.offset());
-                pause.checkTransactions(replica, request.offset());
-                Lock lock = replica.writeLock();
-                lock.lock();
-                try {
-                    cut = truncateLocked(replica, request, pause);
-                } finally {
-                    lock.unlock();
-                }
+        try (TierGuard.Pause uploads = tiers.pause(replica)) {
+            uploads.checkTruncation(request.offset());
+            prepareReplicas(replica, request, check(replica, request));
+            concurrent.acquireUninterruptibly();
+            try {
+                cut = truncateLeader(replica, request);
+            } finally {
+                concurrent.release();
             }
         }
         replica.partition().tryCompleteDelayedRequests();
@@ -62,8 +73,8 @@ final class CutOps {
         return cut;
     }
 
-    private Response.Cut truncateLocked(Replica replica, Request.Truncate request, CleanerGuard.Pause pause)
-            throws BridgeException {
+    /** Validates a request, and returns whether it removes offsets. The result is final only under the write lock. */
+    private static boolean check(Replica replica, Request.Truncate request) throws BridgeException {
         checkMayCut(replica, request.leaderEpoch(), request.ref());
         UnifiedLog log = replica.log();
         long end = log.logEndOffset();
@@ -75,35 +86,63 @@ final class CutOps {
                     end,
                     "truncation of " + replica.name() + " at " + offset + "; the log ends at " + end);
         }
-        replica.slot().close();
-        if (offset == end) {
-            if (request.nextEpoch() < 0) {
-                repeatBarrier(replica, end, request.leaderEpoch());
-            }
-            return new Response.Cut(end, -1);
+        if (offset < end) {
+            checkNeedsNoRestart(replica, log, replica.epochs(log), offset);
+            checkBoundary(replica, log, offset);
         }
-        List<EpochEntry> epochs = replica.epochs(log);
-        checkNeedsNoRestart(replica, log, epochs, offset);
+        return offset < end;
+    }
+
+    /**
+     * A failover depends on no other node: cleaner limits protect its truncation, and the stop epoch starts at exactly that offset, so
+     * Kafka truncates a returning replica too.
+     */
+    private void prepareReplicas(Replica replica, Request.Truncate request, boolean removes) throws BridgeException {
+        if (removes && !replica.isStopping()) {
+            checks.prepare(replica, request.offset());
+        }
+        try {
+            absent.before(replica, request.leaderEpoch(), request.offset(), removes);
+        } catch (BridgeException e) {
+            if (!replica.isStopping()) {
+                throw e;
+            }
+            LOG.info("{}: out-of-sync replicas will truncate by leader epoch only: {}", replica.name(), e.getMessage());
+        }
+    }
+
+    private Response.Cut truncateLeader(Replica replica, Request.Truncate request) throws BridgeException {
+        synchronized (replica.slot()) {
+            try (CleanerGuard.Pause pause = cleaner.pause(replica)) {
+                pause.checkTransactions(replica, request.offset());
+                Lock lock = replica.writeLock();
+                lock.lock();
+                try {
+                    return truncateLocked(replica, request, pause);
+                } finally {
+                    lock.unlock();
+                }
+            }
+        }
+    }
+
+    private Response.Cut truncateLocked(Replica replica, Request.Truncate request, CleanerGuard.Pause pause)
+            throws BridgeException {
+        boolean removes = check(replica, request);
+        long offset = request.offset();
+        replica.slot().close();
+        if (!removes) {
+            confirmEnd(replica, request);
+            return new Response.Cut(offset, -1);
+        }
         pause.checkAllows(offset);
-        checkBoundary(replica, log, offset);
-        int cut = Epochs.highestFrom(epochs, offset, end);
+        UnifiedLog log = replica.log();
+        int cut = Epochs.highestFrom(replica.epochs(log), offset, log.logEndOffset());
         // A replica that has not passed an earlier barrier may hold what that one cut.
         int highest = Math.max(cut, replica.pendingHighestEpochCut());
-        boolean assignedMustPass = request.nextEpoch() <= highest;
-        if (assignedMustPass) {
-            String why = "the next batches may have epoch " + request.nextEpoch() + ", which is not above " + highest
-                    + ", the highest truncated epoch";
-            checkAllInSync(replica, why);
-            checkAllKnown(replica, why);
-        }
-        replica.slot()
-                .barrier(new CutBarrier(
-                        CutBarrier.Kind.CUT,
-                        offset,
-                        highest,
-                        assignedMustPass,
-                        request.leaderEpoch(),
-                        replica.followers()));
+        // A higher mirrored epoch is not enough: after compaction on the source, it can start above the offset.
+        boolean awaitsAll = !replica.isStopping() || request.nextEpoch() <= highest;
+        replica.startBarrier(CutBarrier.Kind.CUT, offset, highest, awaitsAll, true);
         replica.slot().restart(null);
         recoveryPoints.truncate(replica.partition(), log, offset);
         lowerEpochStart(replica, log.logEndOffset());
@@ -111,16 +150,19 @@ final class CutOps {
     }
 
     /**
-     * Begins the barrier of an earlier leader, which ended with it (hazards.md#replica-that-missed-a-cut), and may have
-     * cut any epoch below the present one.
+     * Starts a barrier although the leader removes nothing. A replica can have what an earlier leader truncated, in any epoch below the
+     * present one (hazards.md#replica-that-missed-a-cut), or records that it never replicated when it was the leader.
      */
-    private static void repeatBarrier(Replica replica, long end, int leaderEpoch) {
-        replica.lagging();
+    private static void confirmEnd(Replica replica, Request.Truncate request) {
+        int highest = replica.pendingHighestEpochCut();
         CutBarrier present = replica.slot().barrier();
-        if (present == null || !present.awaitsAll()) {
-            replica.slot()
-                    .barrier(new CutBarrier(
-                            CutBarrier.Kind.REPEATED, end, leaderEpoch - 1, true, leaderEpoch, replica.followers()));
+        if (present != null && present.awaitsAll()) {
+            return;
+        }
+        if (request.nextEpoch() < 0) {
+            replica.startBarrier(CutBarrier.Kind.REPEATED, request.offset(), request.leaderEpoch() - 1, true, false);
+        } else {
+            replica.startBarrier(CutBarrier.Kind.UNCHANGED, request.offset(), highest, true, false);
         }
     }
 
@@ -179,38 +221,6 @@ final class CutOps {
                     base,
                     "truncation of " + replica.name() + " at " + offset + " is inside the batch that starts at " + base
                             + "; accepted: the first offset of a batch");
-        }
-    }
-
-    static void checkAllInSync(Replica replica, String why) throws BridgeException {
-        List<Integer> absent = replica.outOfSync();
-        if (!absent.isEmpty()) {
-            throw new BridgeException(
-                    ErrorCode.REPLICA_NOT_IN_SYNC,
-                    absent.get(0),
-                    "replicas " + absent + " of " + replica.name() + " are not in sync, and " + why
-                            + "; restore them or reassign the partition to other brokers");
-        }
-    }
-
-    /**
-     * A replica that is not assigned may come back with the log that it has now (hazards.md#returning-replica): it is
-     * distinguished from the others by what the controller recorded of them, so that must be up to date before the log
-     * is changed.
-     */
-    static void checkAllKnown(Replica replica, String why) throws BridgeException {
-        KnownReplicas known = replica.known();
-        SortedSet<Integer> assigned = new TreeSet<>(replica.assigned());
-        if (known == null || !known.trustsExactly(assigned)) {
-            throw new BridgeException(
-                    ErrorCode.REPLICA_NOT_IN_SYNC,
-                    "replicas " + assigned + " of " + replica.name() + " are assigned, the controller has "
-                            + (known == null
-                                    ? "recorded none yet"
-                                    : "recorded " + known.since().keySet())
-                            + (known == null || known.joining().isEmpty() ? "" : ", joining " + known.joining())
-                            + ", and " + why
-                            + "; an active controller with the storage bridge records them within about a second: retry");
         }
     }
 

@@ -96,7 +96,8 @@ final class EnsureEpochOp {
         }
     }
 
-    private List<ApiMessageAndVersion> decide(
+    /** Returns the records that raise the epochs. On the controller's event thread. */
+    List<ApiMessageAndVersion> decide(
             QuorumController controller,
             MetadataVersion version,
             Request.EnsureEpoch request,

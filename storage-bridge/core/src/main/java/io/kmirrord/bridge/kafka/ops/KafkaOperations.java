@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.kafka.image.MetadataImage;
@@ -26,6 +27,7 @@ public final class KafkaOperations implements BridgeOperations {
     private final Replicas replicas;
     private final WatchHub watches;
     private final ControllerLinks controllers;
+    private volatile @Nullable TruncationChecks truncationChecks;
     private volatile @Nullable Map<Class<? extends Request>, Handler<Request>> handlers;
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
@@ -47,6 +49,10 @@ public final class KafkaOperations implements BridgeOperations {
         node.addImageListener(new OpenedLogs(node));
         this.controllers = new ControllerLinks(node);
         node.addImageListener(new RpoTimeKeeper(node, controllers));
+        node.serveTruncationQueries(queries -> {
+            build();
+            return Objects.requireNonNull(truncationChecks).check(queries);
+        });
     }
 
     /** Looks members of the broker up with the first request: earlier its classes might not be woven yet. */
@@ -59,16 +65,20 @@ public final class KafkaOperations implements BridgeOperations {
         CleanerGuard cleaner = new CleanerGuard(node);
         AppendOps appends = new AppendOps(
                 node, replicas, new DiskGuard(settings), new UploadBacklog(settings), new SecureRandom().nextLong());
-        AwaitOp await = new AwaitOp(replicas);
+        AbsentReplicas absent = new AbsentReplicas(controllers);
+        TruncationChecks checks = new TruncationChecks(node, () -> image, new ReplicaCheck(node, replicas, cleaner));
+        truncationChecks = checks;
+        AwaitOp await = new AwaitOp(replicas, absent);
         TierGuard tiers = new TierGuard(node);
-        CutOps cuts = new CutOps(replicas, cleaner, tiers, new RecoveryPoints(node));
-        RestartOp restarts = new RestartOp(replicas, await, tiers);
+        CutOps cuts = new CutOps(replicas, cleaner, tiers, new RecoveryPoints(node), absent, checks);
+        RestartOp restarts = new RestartOp(replicas, await, tiers, absent);
         StopOps stops = new StopOps(replicas);
         ReadOps reads = new ReadOps(node, replicas, cleaner);
         on(map, Request.Describe.class, reads::describe);
         on(map, Request.Begin.class, appends::begin);
         on(map, Request.Append.class, appends::append);
         on(map, Request.Truncate.class, cuts::truncate);
+        on(map, Request.CheckTruncations.class, checks::check);
         on(map, Request.RestartAt.class, restarts::restartAt);
         on(map, Request.Await.class, await::await);
         on(map, Request.EndOffsetForEpoch.class, reads::endOffsetForEpoch);
@@ -115,6 +125,10 @@ public final class KafkaOperations implements BridgeOperations {
         on(map, Request.CreateTopic.class, create::create);
         on(map, Request.ValidateTopic.class, create::validate);
         on(map, Request.EnsureEpoch.class, epochs::ensure);
+        on(
+                map,
+                Request.DistrustReplicas.class,
+                new DistrustOp(events, epochs, new Pacer(settings.metadataRecordsPerSecond()))::distrust);
         on(map, Request.ReserveProducerIds.class, controller::reserveProducerIds);
     }
 

@@ -5,9 +5,11 @@ import io.kmirrord.bridge.kafka.ControllerMembers;
 import io.kmirrord.bridge.kafka.KnownReplicas;
 import io.kmirrord.bridge.kafka.KnownReplicasText;
 import io.kmirrord.bridge.kafka.KnownReplicasText.Chunk;
+import io.kmirrord.bridge.kafka.MissedTruncationsText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
@@ -40,19 +42,29 @@ final class KnownReplicaRecords {
      */
     static void update(
             ControllerMembers members, QuorumController controller, Chunk chunk, List<ApiMessageAndVersion> records) {
-        String text = FenceRecords.value(members, controller, chunk.key());
+
         ControllerMembers.TopicState topic = members.topic(controller, chunk.topicId());
         int partitions = topic == null ? 0 : topic.partitions();
         if (chunk.firstPartition() >= partitions) {
-            if (text != null) {
-                records.add(FenceRecords.config(chunk.key(), null));
-            }
+            put(members, controller, chunk.key(), null, records);
+            put(members, controller, MissedTruncationsText.key(chunk), null, records);
             CleanerLimitRecords.remove(members, controller, chunk, records);
             return;
         }
-        SortedMap<Integer, KnownReplicas> present = parse(text);
+        SortedMap<Integer, KnownReplicas> next = current(members, controller, chunk, partitions);
+        if (next != null) {
+            write(members, controller, chunk, next, records);
+        }
+    }
+
+    /** Returns the partitions of a chunk as they are now assigned; null if a stored value cannot be read. */
+    static @Nullable SortedMap<Integer, KnownReplicas> current(
+            ControllerMembers members, QuorumController controller, Chunk chunk, int partitions) {
+        SortedMap<Integer, KnownReplicas> present = parse(
+                FenceRecords.value(members, controller, chunk.key()),
+                FenceRecords.value(members, controller, MissedTruncationsText.key(chunk)));
         if (present == null) {
-            return;
+            return null;
         }
         SortedMap<Integer, KnownReplicas> next = new TreeMap<>();
         int end = Math.min(partitions, chunk.firstPartition() + KnownReplicasText.PARTITIONS_PER_KEY);
@@ -62,15 +74,34 @@ final class KnownReplicaRecords {
                 next.put(partition, KnownReplicas.next(present.get(partition), now));
             }
         }
-        String nextText = KnownReplicasText.of(next);
-        if (!nextText.equals(text)) {
-            records.add(FenceRecords.config(chunk.key(), nextText));
+        return next;
+    }
+
+    /** Adds the records that store the partitions of a chunk. */
+    static void write(
+            ControllerMembers members,
+            QuorumController controller,
+            Chunk chunk,
+            SortedMap<Integer, KnownReplicas> partitions,
+            List<ApiMessageAndVersion> records) {
+        put(members, controller, chunk.key(), KnownReplicasText.of(partitions), records);
+        put(members, controller, MissedTruncationsText.key(chunk), MissedTruncationsText.of(partitions), records);
+    }
+
+    private static void put(
+            ControllerMembers members,
+            QuorumController controller,
+            String key,
+            @Nullable String value,
+            List<ApiMessageAndVersion> records) {
+        if (!Objects.equals(value, FenceRecords.value(members, controller, key))) {
+            records.add(FenceRecords.config(key, value));
         }
     }
 
-    private static @Nullable SortedMap<Integer, KnownReplicas> parse(@Nullable String text) {
+    private static @Nullable SortedMap<Integer, KnownReplicas> parse(@Nullable String text, @Nullable String missed) {
         try {
-            return text == null ? new TreeMap<>() : KnownReplicasText.parse(text);
+            return text == null ? new TreeMap<>() : MissedTruncationsText.addTo(KnownReplicasText.parse(text), missed);
         } catch (IllegalArgumentException e) {
             return null;
         }

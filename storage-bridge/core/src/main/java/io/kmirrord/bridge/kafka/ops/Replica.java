@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A local replica, as one request sees it. Not kept beyond the request. */
 final class Replica {
+    private static final long RECENT_FETCH_MS = 3_000;
+
     private final BrokerNode node;
     private final AllowedTopics allowed;
     private final Partition partition;
@@ -41,6 +43,10 @@ final class Replica {
 
     Partition partition() {
         return partition;
+    }
+
+    TopicIdPartition id() {
+        return id;
     }
 
     PartitionSlot slot() {
@@ -175,11 +181,37 @@ final class Replica {
                 .toList();
     }
 
+    /** Returns the followers that have fetched in the last seconds, whether or not they are in sync. */
+    List<Integer> fetching() {
+        long sinceMs = System.currentTimeMillis() - RECENT_FETCH_MS;
+        return followers().stream()
+                .filter(follower -> ((ReplicaState) follower.state()).lastFetchTimeMs() > sinceMs)
+                .map(CutBarrier.Seen::nodeId)
+                .toList();
+    }
+
     /** Returns the highest epoch that a barrier not yet passed speaks of, -1 without one. As {@link #lagging}. */
     int pendingHighestEpochCut() {
         lagging();
         CutBarrier pending = slot.barrier();
         return pending == null ? -1 : pending.highestEpochCut();
+    }
+
+    /**
+     * Starts the barrier of a truncation. The caller holds the slot's monitor and the partition's write lock.
+     *
+     * @param removes whether the log loses offsets now
+     */
+    void startBarrier(CutBarrier.Kind kind, long offset, int highestEpochCut, boolean awaitsAll, boolean removes) {
+        int epoch = partition.getLeaderEpoch();
+        CutBarrier pending = slot.barrier();
+        int staleEpoch = removes ? epoch : Math.max(epoch - 1, pending == null ? -1 : pending.staleEpoch());
+        slot.barrier(new CutBarrier(kind, offset, highestEpochCut, awaitsAll, epoch, staleEpoch, followers()));
+    }
+
+    boolean isStopping() {
+        Fence fence = fence();
+        return fence != null && fence.phaseOf(id.partition()) == Phase.STOPPING;
     }
 
     /**
@@ -192,7 +224,7 @@ final class Replica {
             slot.barrier(null);
             return CutBarrier.Lagging.NONE;
         }
-        CutBarrier.Lagging lagging = barrier.lagging(partition.getLeaderEpoch(), followers());
+        CutBarrier.Lagging lagging = barrier.lagging(known(), followers());
         if (lagging.all().isEmpty()) {
             slot.barrier(null);
         }

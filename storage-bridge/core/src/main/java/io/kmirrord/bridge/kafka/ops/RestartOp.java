@@ -21,8 +21,10 @@ final class RestartOp {
     private final Replicas replicas;
     private final AwaitOp await;
     private final TierGuard tiers;
+    private final AbsentReplicas absent;
 
-    RestartOp(Replicas replicas, AwaitOp await, TierGuard tiers) {
+    RestartOp(Replicas replicas, AwaitOp await, TierGuard tiers, AbsentReplicas absent) {
+        this.absent = absent;
         this.replicas = replicas;
         this.await = await;
         this.tiers = tiers;
@@ -43,6 +45,9 @@ final class RestartOp {
         Restart restart;
         try (TierGuard.Pause uploads = tiers.pause(replica)) {
             uploads.checkRestart(request.offset());
+            CutOps.checkMayCut(replica, request.leaderEpoch(), request.ref());
+            long end = replica.log().logEndOffset();
+            absent.before(replica, request.leaderEpoch(), 0, end > 0 && end == request.expectedEndOffset());
             restart = locked(replica, request, log -> empty(replica, request, log));
         }
         await.barrier(replica, request.leaderEpoch(), deadline);
@@ -96,16 +101,15 @@ final class RestartOp {
         return cut(replica, request.offset(), CutBarrier.Kind.STARTED, started);
     }
 
-    private static Restart cut(Replica replica, long offset, CutBarrier.Kind kind, Restart done)
-            throws BridgeException {
-        String why = "a restart leaves no record by which an offline replica could be identified";
-        CutOps.checkAllInSync(replica, why);
-        CutOps.checkAllKnown(replica, why);
+    private static boolean removes(UnifiedLog log, Request.RestartAt request) {
+        return log.logEndOffset() > Math.min(log.logStartOffset(), request.offset());
+    }
+
+    private static Restart cut(Replica replica, long offset, CutBarrier.Kind kind, Restart done) {
         PartitionSlot slot = replica.slot();
         slot.close();
         slot.restart(null);
-        slot.barrier(new CutBarrier(
-                kind, offset, done.highestEpochCut(), true, done.request().leaderEpoch(), replica.followers()));
+        replica.startBarrier(kind, offset, done.highestEpochCut(), true, removes(replica.log(), done.request()));
         emptyLog(replica, offset);
         Uploads.correctLocalStart(replica.log());
         CutOps.lowerEpochStart(replica, offset);

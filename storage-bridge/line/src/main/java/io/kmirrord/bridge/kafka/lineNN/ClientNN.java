@@ -4,9 +4,12 @@ package io.kmirrord.bridge.kafka.lineNN;
 import io.kmirrord.bridge.kafka.ClientLine;
 import java.util.Map;
 import kafka.server.KafkaApis;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.network.Request;
 
 /** Adapter for the requests of clients on one broker line. */
@@ -30,5 +33,11 @@ final class ClientNN implements ClientLine {
     @Override
     public void disconnect(KafkaApis apis, Object request) {
         apis.requestChannel().closeConnection((Request) request, Map.of());
+    }
+
+    @Override
+    public boolean authorizesOnCluster(KafkaApis apis, Object request, AclOperation operation) {
+        return apis.authHelper()
+                .authorize(context(request), operation, ResourceType.CLUSTER, Resource.CLUSTER_NAME, true, true, 1);
     }
 }

@@ -7,12 +7,17 @@ import io.kmirrord.bridge.kafka.LogLine;
 import io.kmirrord.bridge.kafka.PartitionLine;
 import java.util.Set;
 import java.util.function.Supplier;
+import kafka.server.BlockingSend;
+import kafka.server.BrokerBlockingSender;
 import kafka.server.KafkaConfig;
 import kafka.server.SharedServer;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.server.ControllerInformation;
 import org.apache.kafka.server.NodeToControllerChannelManagerImpl;
 import org.apache.kafka.server.RaftControllerNodeProvider;
 import org.apache.kafka.server.common.NodeToControllerChannelManager;
+import org.apache.kafka.server.network.BrokerEndPoint;
 
 /** Adapter for one broker line. */
 public final class LineNN implements BrokerLine {
@@ -62,5 +67,18 @@ public final class LineNN implements BrokerLine {
                 active.listenerName(),
                 active.securityProtocol(),
                 active.saslMechanism());
+    }
+
+    @Override
+    public BlockingSend brokerChannel(KafkaConfig config, SharedServer shared, Node broker) {
+        // The fetcher id only names the connection's metrics, and must differ from those of the replica fetchers.
+        return new BrokerBlockingSender(
+                new BrokerEndPoint(broker.id(), broker.host(), broker.port()),
+                config,
+                shared.metrics(),
+                shared.time(),
+                Integer.MAX_VALUE,
+                "kmirrord-bridge-" + config.nodeId(),
+                new LogContext("[kmirrord-bridge to broker " + broker.id() + "] "));
     }
 }

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.daemon.fake.FakeBridge;
+import io.kmirrord.statemachine.PartitionId;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** What a partition makes of the bridge's check before it salvages anything. */
+final class TruncationCheckTest {
+    private static final MirrorPartition PARTITION =
+            new MirrorPartition(new PartitionId("west", new UUID(1, 2), 0), "table");
+    private static final int CHECK_TRUNCATIONS = 40;
+
+    private final FakeBridge bridge = new FakeBridge();
+
+    private String compaction(long offset) {
+        return new BridgeEffects(bridge)
+                .compaction(PARTITION, offset, new CutContent())
+                .join();
+    }
+
+    @Test
+    void onlyEvidenceOfCompactionRequiresAReplicationFromScratch() {
+        bridge.obstacle(new Obstacle(Obstacle.Kind.FROM_SCRATCH, "broker 2 has compacted it"));
+        assertThat(compaction(5)).isEqualTo("broker 2 has compacted it");
+        bridge.obstacle(new Obstacle(Obstacle.Kind.UNKNOWN, "broker 2 is offline"));
+        assertThat(compaction(5)).isEmpty();
+        bridge.obstacle(new Obstacle(Obstacle.Kind.WAITS, "it is moving"));
+        assertThatThrownBy(() -> compaction(5)).hasMessageContainingAll("REPLICAS_LAG", "it is moving");
+    }
+
+    @Test
+    void anOlderBridgeCannotVouchForFollowers() {
+        List<Response.ReplicaState> replicas =
+                List.of(new Response.ReplicaState(1, 9, 0, true), new Response.ReplicaState(2, 9, 0, true));
+        Response.PartitionDescription log = new Response.PartitionDescription(
+                PARTITION.bridgeId(),
+                "table",
+                true,
+                1,
+                1,
+                0,
+                9,
+                9,
+                9,
+                List.of(),
+                replicas,
+                -1,
+                0,
+                1 << 20,
+                true,
+                false,
+                false,
+                List.of());
+        bridge.rule(request -> request instanceof Request.CheckTruncations
+                ? new BridgeException(ErrorCode.INVALID_REQUEST, CHECK_TRUNCATIONS, "unknown request")
+                : new Response.Description(1, Map.of(), List.of(log)));
+        assertThat(compaction(5)).contains("needs storage bridge 0.5.0");
+        assertThat(compaction(9)).as("nothing is truncated").isEmpty();
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka;
+
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.TruncationQuery;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import kafka.server.KafkaApis;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves {@link TruncationQuery} on the broker's listeners. Called on request handler threads, which it does not block. */
+public final class TruncationQueries {
+    private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
+
+    private TruncationQueries() {}
+
+    /** Runs queries of one scope on a thread of the bridge, and returns the results in their order. */
+    public interface Service {
+        CompletableFuture<List<Obstacle>> check(List<TruncationQuery> queries);
+    }
+
+    /** Returns whether the request consists of queries and gets its response from the bridge. Kafka rejects invalid ones. */
+    static boolean serves(BrokerNode node, KafkaApis apis, Object request) {
+        ClientLine line = node.line().clients();
+        if (line.context(request).header.apiKey() != ApiKeys.DESCRIBE_CONFIGS) {
+            return false;
+        }
+        DescribeConfigsRequest body = (DescribeConfigsRequest) line.body(request);
+        List<TruncationQuery> queries = parse(body.data().resources());
+        if (queries.isEmpty()) {
+            return false;
+        }
+        Service service = node.truncationService();
+        AclOperation needed = queries.get(0).scope() == TruncationQuery.Scope.PARTITION
+                ? AclOperation.DESCRIBE
+                : AclOperation.CLUSTER_ACTION;
+        if (!line.authorizesOnCluster(apis, request, needed)) {
+            line.respond(apis, request, unknown(queries, "the check requires " + needed + " on the cluster"));
+        } else if (service == null) {
+            line.respond(
+                    apis,
+                    request,
+                    unknown(queries, "the storage bridge of broker " + node.nodeId() + " has not started"));
+        } else {
+            CompletableFuture<?> unused = service.check(queries)
+                    .handle((results, failure) ->
+                            failure == null ? response(queries, results) : unknown(queries, failure.toString()))
+                    .thenAccept(response -> line.respond(apis, request, response))
+                    .exceptionally(failure -> {
+                        LOG.warn("failed to respond to a truncation check", failure);
+                        return null;
+                    });
+        }
+        return true;
+    }
+
+    private static List<TruncationQuery> parse(List<DescribeConfigsResource> resources) {
+        List<TruncationQuery> queries = new ArrayList<>();
+        for (DescribeConfigsResource resource : resources) {
+            TruncationQuery query = TruncationQuery.parse(resource.resourceName());
+            if (query == null
+                    || queries.size() == TruncationQuery.MAX_PER_REQUEST
+                    || (!queries.isEmpty() && query.scope() != queries.get(0).scope())) {
+                return List.of();
+            }
+            queries.add(query);
+        }
+        return queries;
+    }
+
+    private static DescribeConfigsResponse unknown(List<TruncationQuery> queries, String reason) {
+        return response(queries, Collections.nCopies(queries.size(), new Obstacle(Obstacle.Kind.UNKNOWN, reason)));
+    }
+
+    private static DescribeConfigsResponse response(List<TruncationQuery> queries, List<Obstacle> results) {
+        DescribeConfigsResponseData data = new DescribeConfigsResponseData();
+        for (int i = 0; i < queries.size(); i++) {
+            DescribeConfigsResourceResult config = new DescribeConfigsResourceResult()
+                    .setName(TruncationQuery.RESULT)
+                    .setValue(results.get(i).toText())
+                    .setConfigSource(DescribeConfigsResponse.ConfigSource.DEFAULT_CONFIG.id());
+            data.results()
+                    .add(new DescribeConfigsResult()
+                            .setResourceType(ConfigResource.Type.TOPIC.id())
+                            .setResourceName(queries.get(i).toName())
+                            .setConfigs(List.of(config)));
+        }
+        return new DescribeConfigsResponse(data);
+    }
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka.ops;
+
+import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.TruncationQuery;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import kafka.server.BlockingSend;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends truncation queries to the bridge of another broker, on the inter-broker listener, one request at a time. Thread-safe. */
+final class PeerLink {
+    private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
+
+    private final BrokerNode node;
+    private final ExecutorService thread = ControllerThreads.pool("peer", 1);
+
+    /** Confined to {@link #thread}. */
+    private @Nullable BlockingSend channel;
+
+    PeerLink(BrokerNode node) {
+        this.node = node;
+    }
+
+    /** Returns the results in the order of the queries; an empty list if that broker has no bridge that serves them. */
+    Future<List<Obstacle>> send(Node broker, List<TruncationQuery> queries) {
+        return thread.submit(() -> {
+            if (channel == null) {
+                return exchange(broker, queries);
+            }
+            try {
+                return exchange(broker, queries);
+            } catch (IOException e) {
+                LOG.debug("reconnecting to broker {}, which may have closed the idle connection", broker.id(), e);
+                return exchange(broker, queries);
+            }
+        });
+    }
+
+    private List<Obstacle> exchange(Node broker, List<TruncationQuery> queries) throws BridgeException, IOException {
+        DescribeConfigsRequestData request = new DescribeConfigsRequestData();
+        for (TruncationQuery query : queries) {
+            request.resources()
+                    .add(new DescribeConfigsResource()
+                            .setResourceType(ConfigResource.Type.TOPIC.id())
+                            .setResourceName(query.toName()));
+        }
+        BlockingSend open = channel != null
+                ? channel
+                : node.line().brokerChannel(node.replicaManager().config(), node.sharedServer(), broker);
+        channel = null;
+        try {
+            DescribeConfigsResponse response =
+                    (DescribeConfigsResponse) open.sendRequest(new DescribeConfigsRequest.Builder(request))
+                            .responseBody();
+            channel = open;
+            return response.data().results().stream()
+                    .flatMap(result -> result.configs().stream())
+                    .map(config -> Obstacle.parse(config.value()))
+                    .toList();
+        } finally {
+            if (channel == null) {
+                open.initiateClose();
+                open.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.bridge.kafka.ops;
+
+import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.wire.BridgeException;
+import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.wire.Obstacle.Kind;
+import io.kmirrord.bridge.wire.TruncationQuery;
+import java.io.IOException;
+import java.time.InstantSource;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
+
+/** Checks whether a replica on this broker can be truncated. Reads the log, so no lock of the broker may be held. Thread-safe. */
+final class ReplicaCheck {
+    private final BrokerNode node;
+    private final Replicas replicas;
+    private final CleanerGuard cleaner;
+    private final CleanerCheckpoints cached;
+
+    ReplicaCheck(BrokerNode node, Replicas replicas, CleanerGuard cleaner) {
+        this.node = node;
+        this.replicas = replicas;
+        this.cleaner = cleaner;
+        this.cached = new CleanerCheckpoints(cleaner::checkpoints, InstantSource.system());
+    }
+
+    Obstacle check(TruncationQuery query) {
+        try {
+            return check(replicas.find(query.truncation().partition()), query);
+        } catch (BridgeException | IOException | RuntimeException e) {
+            return new Obstacle(
+                    Kind.UNKNOWN, "broker " + node.nodeId() + " cannot check its replica: " + e.getMessage());
+        }
+    }
+
+    private Obstacle check(Replica replica, TruncationQuery query) throws BridgeException, IOException {
+        replica.checkAllowed();
+        UnifiedLog log = replica.log();
+        long offset = query.truncation().offset();
+        boolean leads = replica.partition().isLeader();
+        if (leads && replica.isMoving()) {
+            return new Obstacle(
+                    Kind.WAITS,
+                    "broker " + node.nodeId()
+                            + " is moving it to another log directory; let that move complete, or cancel it");
+        }
+        if (leads && (offset >= log.logEndOffset() || offset <= log.logStartOffset())) {
+            // Either nothing is removed, or nothing is kept.
+            return Obstacle.NONE;
+        }
+        boolean prepares = query.scope() == TruncationQuery.Scope.PREPARE && log.config().compact;
+        if (prepares) {
+            node.suspendedCleaning().suspend(replica.name(), offset, query.epoch());
+        }
+        // Before the checkpoint, which a round writes when it ends.
+        boolean cleaning = cleaner.isCleaning(replica);
+        long passed = (prepares ? cleaner.checkpoints() : cached.of(log.parentDir())).getOrDefault(replica.name(), -1L);
+        if (passed < 0 && !log.config().compact) {
+            return Obstacle.NONE;
+        }
+        String subject = "the log cleaner of broker " + node.nodeId();
+        if (passed > offset) {
+            return new Obstacle(
+                    Kind.FROM_SCRATCH,
+                    subject + " has reached offset " + passed + ", and keys below offset " + offset + " may be lost");
+        }
+        boolean cleaned = cleaning || passed > log.logStartOffset();
+        long marker = cleaned ? CleanerGuard.Pause.markerActedOn(replica, log, passed, offset) : -1;
+        if (marker >= 0) {
+            return new Obstacle(
+                    Kind.FROM_SCRATCH,
+                    "it removes a transaction marker at offset " + marker + " that " + subject + " may have acted on");
+        }
+        // An aborted round would leave its replaced segments without a checkpoint.
+        return prepares && cleaning && offset < log.activeSegment().baseOffset()
+                ? new Obstacle(Kind.WAITS, subject + " is compacting it; retry when that round has ended")
+                : new Obstacle(Kind.CHECK_OTHERS, "");
+    }
+}
