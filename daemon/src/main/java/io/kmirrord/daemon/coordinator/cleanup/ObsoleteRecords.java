@@ -3,7 +3,6 @@ package io.kmirrord.daemon.coordinator.cleanup;
 
 import io.kmirrord.daemon.coordinator.topics.MovedTopics;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -241,21 +240,14 @@ record ObsoleteRecords(
 
     /** Returns the ids of the newest operations, and of those that later commands read. */
     private Set<String> history(int newest) {
-        Set<String> kept = new HashSet<>();
-        Map<String, Long> times = new TreeMap<>();
-        long endedMs = endedMs();
+        History history = History.of(records);
+        Set<String> kept = history.newest(newest);
+        // They can name the topics that a failover found missing.
+        kept.addAll(history.firstSince(endedMs(), newest));
         for (StateRecord record : records) {
             if (record.key() instanceof RecordKey.Operation key
-                    && record.value() instanceof RecordValue.Operation operation) {
-                times.put(key.operationId(), operation.atMs());
-                if (movedTopics(operation)) {
-                    kept.add(key.operationId());
-                }
-            } else if (record.key() instanceof RecordKey.OperationOutcome key
-                    && record.value() instanceof RecordValue.Outcome outcome
-                    && outcome.atMs() >= endedMs
-                    && !outcome.details().containsKey(ApiReceipts.KEY)) {
-                // It can name the topics that a failover found missing.
+                    && record.value() instanceof RecordValue.Operation operation
+                    && movedTopics(operation)) {
                 kept.add(key.operationId());
             } else if (record.key() instanceof RecordKey.MirrorTopic key
                     && isStop(record)
@@ -263,10 +255,7 @@ record ObsoleteRecords(
                 kept.add(key.operationId());
             }
         }
-        times.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .limit(newest)
-                .forEach(one -> kept.add(one.getKey()));
+
         return kept;
     }
 

@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StateCleanupTest {
     private static final Duration DELAY = Duration.ofDays(1);
@@ -233,8 +235,27 @@ final class StateCleanupTest {
         site.topic.put(
                 new RecordKey.OperationOutcome("m", "receipt"),
                 new RecordValue.Outcome(true, "", -1, 22, Map.of(ApiReceipts.KEY, "{}")));
+        IntStream.range(30, 32).forEach(at -> operation("r" + at, ApiReceipts.VERB, at));
         passTheDelay();
-        assertThat(history()).containsOnly("s21", "s22", "s23", "s24");
+        assertThat(history()).containsOnly("s21", "s22", "s23", "s24", "r30", "r31");
         assertThat(site.states.facts("m").own()).containsOnlyKeys("t-live");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ApiReceipts.VERB, "sync", "start"})
+    void requestsThatChangeNothingDisplaceNoChange(String verb) {
+        IntStream.range(20, 23).forEach(at -> operation("p" + at, "pause", at, "t-live"));
+        IntStream.range(30, 1_030).forEach(at -> operation("n" + at, verb, at));
+        passTheDelay();
+        assertThat(history()).containsOnly("p21", "p22", "n1028", "n1029");
+    }
+
+    @Test
+    void theHistoryIsAlsoBoundedInBytes() {
+        String[] topics = Collections.nCopies(1_000, "t".repeat(96)).toArray(String[]::new);
+        IntStream.range(0, 30).forEach(at -> operation("p" + at, "pause", at, topics));
+        History history = History.of(site.topic.ask(StateView::records));
+        assertThat(history.newest(100)).hasSize(16).contains("p29");
+        assertThat(history.newest(20)).hasSize(10);
     }
 }
