@@ -4,6 +4,8 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.operation.ChangeMode;
 import java.time.Duration;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** Options of every verb that changes something. Filled by the parser. */
@@ -20,6 +22,18 @@ final class ChangeOptions {
 
     @Option(names = "--dry-run", description = "Show the changes without applying them.")
     private boolean dryRun;
+
+    /** Returns a command without options in its help that it rejects. They are still parsed, so that their error stays the same. */
+    static CommandLine hiding(Object verb, String... names) {
+        CommandLine line = new CommandLine(verb);
+        for (String name : names) {
+            OptionSpec option = line.getCommandSpec().findOption(name);
+            line.getCommandSpec()
+                    .remove(option)
+                    .addOption(option.toBuilder().hidden(true).build());
+        }
+        return line;
+    }
 
     boolean waits() {
         return !noWait;

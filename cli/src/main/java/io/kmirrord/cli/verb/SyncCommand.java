@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Runs topic discovery and metadata sync immediately.",
             "Discovers new topics and partitions on the source, and syncs the metadata that the mirror is configured to sync. New topics are started, but the command does not wait for their replication.",
-            "Skipped items are counted by subject; describe shows the reasons. The exit code is 7 if the source does not respond. --dry-run and --no-wait are not supported."
+            "Skipped items are counted by subject; describe shows the reasons. The exit code is 7 if the source does not respond."
         })
 final class SyncCommand extends MirrorVerb {
     @Mixin

@@ -118,11 +118,11 @@ public final class Verbs {
         all.put("migrate-mm2", MigrateMm2Command::new);
         all.put("start", StartCommand::new);
         addDesiredStates(all);
-        all.put("promote", PromoteCommand::new);
-        all.put("switchover", SwitchoverCommand::new);
+        all.put("promote", () -> ChangeOptions.hiding(new PromoteCommand(), "--no-wait"));
+        all.put("switchover", () -> ChangeOptions.hiding(new SwitchoverCommand(), "--no-wait"));
         all.put("failback", FailbackCommand::new);
-        all.put("end-drill", EndDrillCommand::new);
-        all.put("sync", SyncCommand::new);
+        all.put("end-drill", () -> ChangeOptions.hiding(new EndDrillCommand(), "--no-wait"));
+        all.put("sync", () -> ChangeOptions.hiding(new SyncCommand(), "--no-wait", "--dry-run"));
         all.put("rpo", () -> group(new Rpo(), new RpoSetCommand(), new RpoReleaseCommand()));
         all.put(
                 "salvage",
