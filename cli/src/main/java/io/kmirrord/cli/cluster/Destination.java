@@ -6,6 +6,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
@@ -32,12 +33,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +117,36 @@ public final class Destination implements AutoCloseable {
         return CommandWaits.await(topic.read(question), limit, "reading the state topic");
     }
 
-    /** Writes, and returns once it is acknowledged. */
+    /**
+     * Writes a record for whose key several clients can compete, and returns the value that the key had first. Exactly one of them gets
+     * its own value: they all read the log in the same order, and compaction leaves its last minutes alone.
+     */
+    public RecordValue claim(StateRecord claim) {
+        CompletableFuture<RecordValue> first = new CompletableFuture<>();
+        topic.listen(new StateTopic.Listener() {
+            @Override
+            public void changed(StateView view, List<StateRecord> records) {
+                records.stream()
+                        .filter(record -> record.key().equals(claim.key()))
+                        .flatMap(record -> Stream.ofNullable(record.value()))
+                        .findFirst()
+                        .or(() -> view.get(claim.key()))
+                        .ifPresent(first::complete);
+            }
+
+            @Override
+            public void health(Health health) {
+                // The wait below has a time limit.
+            }
+        });
+        // The view's thread runs its tasks in order, so the listener is registered before the write.
+        if (read(view -> view.get(claim.key())).isEmpty()) {
+            write(List.of(claim));
+        }
+        return CommandWaits.await(first, limit, "reading the state topic");
+    }
+
+    /** Writes, and returns once it is acknowledged. After the first write, any thread may call it. */
     public void write(List<StateRecord> records) {
         if (!records.isEmpty()) {
             CommandWaits.await(writer.write(records), limit, "writing to the state topic");

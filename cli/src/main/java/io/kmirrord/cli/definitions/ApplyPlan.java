@@ -63,7 +63,7 @@ public record ApplyPlan(MirrorDefinition wanted) {
                                 wanted.config(Map.of()),
                                 Patterns.parse(orNone(wanted.topics())),
                                 Patterns.parse(orNone(wanted.exclude())))
-                        .decide(view, stamp));
+                        .decideWithinLimits(view, stamp));
     }
 
     private ConfigEditPlan changes(RecordValue.Mirror present) {

@@ -218,6 +218,10 @@ public enum CliError {
             2071,
             "the Idempotency-Key was used for a different request (%s at %s), and nothing was changed",
             "send a new key with each new request"),
+    STATE_QUOTA(
+            2072,
+            "mirror '%s' has exceeded its quota in the state topic, and nothing was changed: %s",
+            "stop the client that repeats its requests, which `mirrorctl history {1:MIRROR}` or the admin API's log names, and retry later. The quota never rejects a failover"),
 
     NOT_AUTHORIZED(
             3001,
@@ -239,7 +243,8 @@ public enum CliError {
             3011,
             "not authorized: the request needs %s",
             "have the permission granted with kafka-acls.sh; see docs/admin-api.md"),
-    API_THROTTLED(3012, "too many failed authentications from %s", "correct the credentials, and retry in a minute"),
+    API_THROTTLED(
+            3012, "too many failed authentications from %s", "correct the credentials, and retry in a few seconds"),
 
     UNREACHABLE(
             4001,
@@ -283,7 +288,7 @@ public enum CliError {
             "check the daemons with `mirrorctl describe {1:MIRROR}`, then retry. A plain `mirrorctl failover {1:MIRROR}` needs no coordinator, but can tear transactions"),
     API_RESULT_UNKNOWN(
             5010,
-            "the operation on mirror '%s' has no result: it was interrupted, or another server is running it",
+            "the operation on mirror '%s' has no result: its server has stopped, or cannot write to the state topic",
             "check the mirror's state and history; to complete an interrupted operation, send the request with a new Idempotency-Key"),
 
     LAGGING(

@@ -44,6 +44,11 @@ public final class CliException extends RuntimeException {
         return error == null ? this : new CliException(error, detail, other, reason);
     }
 
+    /** Returns the same with the origin of the invalid value, such as a field of a request, before its message. */
+    public CliException in(String origin) {
+        return error == null ? this : new CliException(error, origin + ": " + detail, remedy, reason);
+    }
+
     /** Returns the same with a coordinator's code, which is text because a later release can add codes. */
     public CliException withReason(@Nullable String code) {
         return error == null ? this : new CliException(error, detail, remedy, code);

@@ -50,7 +50,7 @@ public final class Durations {
             if (time >= 0 && time <= nowMs) {
                 return time;
             }
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException | ArithmeticException e) {
             // Answered below, as a time in the future is.
         }
         throw CliError.BAD_TIME.with(text, utc(nowMs));

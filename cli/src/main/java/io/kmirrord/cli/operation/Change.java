@@ -9,6 +9,7 @@ import io.kmirrord.cli.plan.CutDetails;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.cli.progress.GoalCheck;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
@@ -100,6 +101,9 @@ public record Change(
 
     /** Writes the plan, and makes sure that no other command's revision of the mirror won over it. */
     public void write(Destination destination, Plan plan) {
+        if (StateQuota.limits(name, plan)) {
+            destination.read(view -> StateQuota.of(view, mirror, stamp.nowMs())).require();
+        }
         destination.write(plan.records());
         var overtaken = destination.readToEnd(view -> plan.records().stream()
                 .filter(record -> record.key() instanceof RecordKey.Mirror)

@@ -32,7 +32,7 @@ public record ConfigEditPlan(
     /**
      * Decides. Topics that were started stay as they are, whatever the patterns say by now.
      *
-     * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, SETTING_NOT_SET, PATTERN_NOT_SET, BAD_SETTINGS, SOURCE_MISSING
+     * @throws io.kmirrord.cli.io.CliException UNKNOWN_MIRROR, SETTING_NOT_SET, PATTERN_NOT_SET, BAD_SETTINGS, SOURCE_MISSING, STATE_QUOTA
      */
     public Plan decide(StateView view, Stamp stamp) {
         var present = MirrorSnapshot.definition(view, mirror);
@@ -66,13 +66,14 @@ public record ConfigEditPlan(
         if (steps.isEmpty()) {
             return Plan.nothing("mirror " + mirror + " already has these settings");
         }
-        return new Plan(
+        Plan plan = new Plan(
                 steps,
                 List.of(
                         stamp.operation(mirror, "config", List.of()),
                         MirrorEdits.revision(view, mirror, changed, stamp)),
                 List.of(),
                 notes(view, present.started()));
+        return DefinitionLimits.checked(view, plan);
     }
 
     private List<String> notes(StateView view, List<String> started) {

@@ -41,6 +41,11 @@ public record CreatePlan(String mirror, Map<String, String> config, TopicPattern
         return new CheckPlan(mirror, config, includes.texts(), excludes.texts());
     }
 
+    /** As {@link #decide} for an operator's own definition, which must be within the {@link DefinitionLimits}. */
+    public Plan decideWithinLimits(StateView view, Stamp stamp) {
+        return DefinitionLimits.checked(view, decide(view, stamp));
+    }
+
     /**
      * Decides.
      *

@@ -22,10 +22,11 @@ import io.kmirrord.cli.operation.switchover.SwitchoverRun;
 import io.kmirrord.cli.plan.ConfigEditPlan;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.CreatePlan;
+import io.kmirrord.cli.plan.DefinitionLimits;
 import io.kmirrord.cli.plan.DesiredStateVerb;
-import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.PatternEdit;
 import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.report.HistoryReport;
@@ -50,7 +51,8 @@ record Actions(Invocation call, Input input) {
         Object run(LazyState state);
     }
 
-    Action action() {
+    /** @param current the state against which the fields are checked */
+    Action action(LazyState current) {
         Route route = input.route();
         if (route.fields.contains(Field.YES) && !input.has(Field.YES) && !input.isQuery()) {
             throw CliError.NOT_AGREED.withRemedy(
@@ -75,7 +77,7 @@ record Actions(Invocation call, Input input) {
                                 Optional.of(call.mirror()),
                                 input.number(Field.LAST).orElse(20L)));
             case CREATE -> create(changes);
-            case CONFIG -> configure(changes);
+            case CONFIG -> configure(changes, current);
             case DELETE -> state -> changes.delete(state.get(), GIVEN);
             case SYNC -> state -> changes.sync(state.get());
             case START -> start(mode);
@@ -100,10 +102,13 @@ record Actions(Invocation call, Input input) {
 
     private TopicPatterns includes(Field field) {
         StateTopicConfig config = call.cluster().config();
-        return Patterns.withoutReserved(input.patterns(field), Set.of(config.stateTopic(), config.progressTopic()));
+        TopicPatterns patterns = input.patterns(field);
+        return Input.parsed(
+                field, () -> Patterns.withoutReserved(patterns, Set.of(config.stateTopic(), config.progressTopic())));
     }
 
     private Action create(MirrorChanges changes) {
+        DefinitionLimits.requireLengths(call.mirror(), input.settings());
         CreatePlan plan = new CreatePlan(
                 call.mirror(),
                 CreatePlan.withSource(input.settings(), input.text(Field.SOURCE)),
@@ -112,7 +117,8 @@ record Actions(Invocation call, Input input) {
         return state -> changes.create(plan, input.has(Field.CHECK));
     }
 
-    private Action configure(MirrorChanges changes) {
+    private Action configure(MirrorChanges changes, LazyState current) {
+        DefinitionLimits.requireLengths(call.mirror(), input.settings());
         ConfigEditPlan plan = new ConfigEditPlan(
                 call.mirror(),
                 input.settings(),
@@ -122,14 +128,18 @@ record Actions(Invocation call, Input input) {
         if (plan.isEmpty()) {
             throw CliError.API_BAD_REQUEST.with("it changes no setting or pattern");
         }
+        // An invalid setting is an error of the request, not a failed operation.
+        Plan unused = current.get().read(view -> plan.decide(view, call.stamp()));
         return state -> changes.configure(state.get(), plan);
     }
 
     private Action start(ChangeMode mode) {
         TopicPatterns includes = includes(Field.TOPICS);
         TopicPatterns excludes = input.patterns(Field.EXCLUDE);
-        long fromMs = StartRequestPlan.parseFrom(
-                input.text(Field.FROM).orElse("earliest"), call.clock().millis());
+        long fromMs = Input.parsed(
+                Field.FROM,
+                () -> StartRequestPlan.parseFrom(
+                        input.text(Field.FROM).orElse("earliest"), call.clock().millis()));
         return state -> {
             StartRun run = new StartRun(new Change(call, mode, "start", call.mirror(), call.stamp()), state.get());
             StartRequestPlan plan = new StartRequestPlan(
@@ -148,13 +158,7 @@ record Actions(Invocation call, Input input) {
     }
 
     private Action desiredState(DesiredStateVerb verb, TopicPatterns topics, ChangeMode mode) {
-        DesiredStateRun run = new DesiredStateRun(
-                call,
-                verb,
-                topics,
-                mode,
-                !input.has(Field.DEGRADED),
-                OffsetGapPlan.parse(input.text(Field.OFFSET_GAP)));
+        DesiredStateRun run = new DesiredStateRun(call, verb, topics, mode, !input.has(Field.DEGRADED), input.gap());
         return state -> run.carryOut(state.get(), GIVEN);
     }
 
@@ -176,7 +180,7 @@ record Actions(Invocation call, Input input) {
                         topics,
                         input.patterns(Field.EXCLUDE),
                         input.number(Field.CONFIRM_LOSS).orElse(DaemonRequest.ScopedFailover.UNCONFIRMED))
-                .with(OffsetGapPlan.parse(input.text(Field.OFFSET_GAP)));
+                .with(input.gap());
         return state -> {
             ConsistentRun run = new ConsistentRun(
                     call, state.get(), plan, planned ? MovePreview.SURVEY_TIMEOUT : mode.timeout(), false);

@@ -11,6 +11,7 @@ import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.Operator;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.server.access.BroadAcls;
 import io.kmirrord.cli.server.access.Credentials;
 import io.kmirrord.cli.server.access.LoginThrottle;
 import io.kmirrord.cli.server.access.Permissions;
@@ -39,6 +40,8 @@ public final class AdminApi implements AutoCloseable {
     private final String claim;
     private final LoginThrottle logins;
     private final Slots requests = new Slots(HttpListener.MAX_REQUESTS, 4);
+    private final Slots urgentRequests = new Slots(HttpListener.MAX_REQUESTS, 4);
+    private final BroadAcls broadAcls = new BroadAcls();
     private final Operations operations = new Operations();
     private final JsonNode openApi = OpenApi.document();
 
@@ -55,6 +58,12 @@ public final class AdminApi implements AutoCloseable {
         this.evaluation = evaluation;
         this.claim = claim;
         this.logins = new LoginThrottle(server.clock());
+    }
+
+    /** Returns whether a request is part of a failover. Does not block. */
+    public static boolean isUrgent(ApiRequest request) {
+        Route.Target target = Route.at(request.path()).get(request.method());
+        return target != null && target.route().isUrgent();
     }
 
     /** Returns the response; only a bug is thrown. */
@@ -88,8 +97,10 @@ public final class AdminApi implements AutoCloseable {
     }
 
     private Permissions login(Endpoint cluster, ApiRequest request, Optional<Credentials> credentials) {
-        return logins.attempt(
-                request.address(), principal(credentials), () -> kafka.open(config(cluster), credentials));
+        Supplier<Permissions> login = () -> kafka.open(config(cluster), credentials);
+        return credentials
+                .map(one -> logins.attempt(cluster.name().orElse(""), request.address(), one, login))
+                .orElseGet(login);
     }
 
     /** The error would show the server's files to a caller who is not authenticated yet. */
@@ -135,8 +146,9 @@ public final class AdminApi implements AutoCloseable {
         }
 
         ApiResponse limited() {
-            if (!requests.take(principal)) {
-                throw requests.exhausted("requests", "principal");
+            Slots slots = target.route().isUrgent() ? urgentRequests : requests;
+            if (!slots.take(principal)) {
+                throw slots.exhausted("requests", "principal");
             }
             try (LazyState state = new LazyState(this::open)) {
                 return respond(state);
@@ -147,16 +159,19 @@ public final class AdminApi implements AutoCloseable {
                         ? failure(e, () -> new Disclosure(Visibility.NONE, mirror, true))
                         : failed;
             } finally {
-                requests.release(principal);
+                slots.release(principal);
             }
         }
 
         private ApiResponse respond(LazyState state) {
             new AccessRules(caller, mirror).requireRole(target.route());
             Input input = Input.of(target.route(), request);
+            if (target.route().changes() && !input.isFailover()) {
+                broadAcls.ofCaller(principal, caller).ifPresent(warning -> log(request, principal, warning));
+            }
             if (target.route() == Route.OPERATION) {
                 Receipt found = operations
-                        .find(state, mirror, target.id())
+                        .find(state, mirror, target.id(), server.clock())
                         .filter(one ->
                                 caller.isAdministrator() || one.operation().by().equals(principal))
                         .orElseThrow(() -> CliError.API_NOT_FOUND.with("operation"));
@@ -192,16 +207,25 @@ public final class AdminApi implements AutoCloseable {
         private Actions.Action admit(LazyState state, Input input) {
             // A failover reads its source among the named clusters, to find out whether an RPO limit was released.
             Endpoint cluster = server.cluster();
-            if (!EnumSet.of(Route.LIST, Route.CREATE, Route.HISTORY).contains(target.route())) {
+            Admission admission = new Admission(input, mirror, caller.isAdministrator());
+            if (EnumSet.of(Route.LIST, Route.CREATE, Route.HISTORY).contains(target.route())) {
+                admission.requireCounts(0);
+            } else {
                 MirrorSnapshot facts = state.get()
                         .readToEnd(view -> view.mirror(mirror).map(found -> MirrorSnapshot.of(view, mirror)))
                         .orElseThrow(() -> AccessRules.unknown(mirror));
+                admission.requireCounts(Math.max(
+                        facts.topics().size(), facts.definition().includes().size()));
                 new AccessRules(caller, mirror).requireScope(input, facts);
                 if (target.route().role == Route.Role.ADMINISTRATOR_OF_BOTH) {
                     cluster = new CallerEndpoint(cluster, authorizedPeer(input, facts));
                 }
             }
-            return new Actions(invocation(cluster), input).action();
+            Actions.Action action = new Actions(invocation(cluster), input).action(state);
+            if (!input.isQuery() && !input.isFailover()) {
+                admission.requireQuota(state.get(), server.clock().millis());
+            }
+            return action;
         }
 
         private Endpoint authorizedPeer(Input input, MirrorSnapshot facts) {

@@ -8,10 +8,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.server.http.ApiRequest;
+import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -22,12 +25,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The checked fields of a request: the query of a GET, otherwise its JSON body. Immutable. */
 record Input(Route route, Map<Field, JsonNode> values) {
     private static final Duration MAX_WAIT = Duration.ofHours(1);
+
+    /** The length of the longest pattern. */
+    private static final int MAX_TEXT = 1_000;
 
     /** Rejects whatever it would otherwise ignore, because a misspelled {@code topics} or {@code dryRun} would widen an operation. */
     static Input of(Route route, ApiRequest request) {
@@ -44,16 +51,35 @@ record Input(Route route, Map<Field, JsonNode> values) {
             if (!field.kind.accepts(value)) {
                 throw CliError.API_BAD_REQUEST.with(field.key + " must be " + field.kind.accepted);
             }
+            (value.isArray() ? value.valueStream() : Stream.of(value))
+                    .forEach(one -> requireLength(field, one.asText()));
         });
         return new Input(route, values);
+    }
+
+    private static void requireLength(Field field, String text) {
+        if (text.length() > MAX_TEXT) {
+            throw CliError.API_BAD_REQUEST.with(
+                    field.key + " has a value of " + text.length() + " characters; accepted: up to " + MAX_TEXT);
+        }
+    }
+
+    /** Reads a field with a parser of the command line, whose errors do not name it. */
+    static <T> T parsed(Field field, Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (CliException e) {
+            throw e.in("field " + field.key);
+        }
     }
 
     private static Field field(Route route, String key) {
         return route.fields.stream()
                 .filter(field -> field.key.equals(key))
                 .findFirst()
-                .orElseThrow(() -> CliError.API_BAD_REQUEST.with("unknown field '" + key + "'; accepted: "
-                        + route.fields.stream().map(field -> field.key).toList()));
+                .orElseThrow(() ->
+                        CliError.API_BAD_REQUEST.with("unknown field '" + Printable.shortLine(key) + "'; accepted: "
+                                + route.fields.stream().map(field -> field.key).toList()));
     }
 
     private static JsonNode ofQuery(Field field, List<String> texts) {
@@ -108,7 +134,11 @@ record Input(Route route, Map<Field, JsonNode> values) {
     }
 
     TopicPatterns patterns(Field field) {
-        return Patterns.parse(list(field));
+        return parsed(field, () -> Patterns.parse(list(field)));
+    }
+
+    OffsetGapPlan gap() {
+        return parsed(Field.OFFSET_GAP, () -> OffsetGapPlan.parse(text(Field.OFFSET_GAP)));
     }
 
     Map<String, String> settings() {
@@ -127,7 +157,7 @@ record Input(Route route, Map<Field, JsonNode> values) {
     }
 
     Duration duration(Field field, Duration absent) {
-        Duration value = text(field).map(Durations::parse).orElse(absent);
+        Duration value = parsed(field, () -> text(field).map(Durations::parse).orElse(absent));
         if (value.compareTo(MAX_WAIT) > 0) {
             throw CliError.API_BAD_REQUEST.with(field.key + " must be at most 1h");
         }
@@ -141,6 +171,11 @@ record Input(Route route, Map<Field, JsonNode> values) {
     /** Returns whether the request changes nothing, and gets its result in the response. */
     boolean isQuery() {
         return !route.changes() || has(Field.DRY_RUN);
+    }
+
+    /** Returns whether it makes topics writable in an emergency, which no quota may prevent. */
+    boolean isFailover() {
+        return route == Route.FAILOVER || route == Route.STOP;
     }
 
     /** Returns whether the result quotes the coordinator, whose texts can name any topic, group or transactional id of both clusters. */

@@ -35,7 +35,7 @@ record OperationReport(
         SUCCEEDED,
         /** Rejected, timed out or only partly done. */
         FAILED,
-        /** It has no result, and this server is not running it. */
+        /** It has no result, and no server reports that it is running it. */
         UNKNOWN
     }
 
@@ -68,6 +68,10 @@ record OperationReport(
                 null,
                 ErrorReport.of(failure).error(),
                 false);
+    }
+
+    OperationReport running() {
+        return new OperationReport(id, url, mirror, verb, by, at, State.RUNNING, null, null, null, false);
     }
 
     OperationReport unknown() {

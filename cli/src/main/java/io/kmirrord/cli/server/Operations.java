@@ -8,43 +8,49 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.server.http.Slots;
-import io.kmirrord.statemachine.view.ApiReceipts;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs accepted requests in the background, each at most once. The receipt is stored before the first change, and a repeated request
- * only reads it. Even an interrupted operation is not resumed: a later command, on either cluster, may have reversed it. Thread-safe.
+ * Runs accepted requests in the background, each at most once. Of all servers that receive a request, the one whose claim is first in
+ * the state topic runs it, and the others only read its receipt. Even an interrupted operation is not resumed: a later command, on either
+ * cluster, may have reversed it. Thread-safe.
  */
 final class Operations implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
     private static final Pattern KEY = Pattern.compile("[!-~]{1,200}");
     private static final int MAX_RUNNING = 16;
     private static final int MAX_ENDED = 8;
+    private static final Duration RENEWAL = Receipt.LEASE.dividedBy(6);
 
     /** Apart from the others, which wait for their timeouts once the source is lost. */
     private final Slots failovers = new Slots(MAX_RUNNING, 4);
 
     private final Slots others = new Slots(MAX_RUNNING, 4);
-    private final ExecutorService threads = Threads.pool("mirrorctl-operation", 2 * MAX_RUNNING);
 
-    /** The ids whose receipts are being written. */
-    private final Set<String> accepting = ConcurrentHashMap.newKeySet();
+    /** Two for each operation: one runs it, and one keeps its receipt. */
+    private final ExecutorService threads = Threads.pool("mirrorctl-operation", 4 * MAX_RUNNING);
 
     /** By id: the running operations, and the full results of the last ones. */
     private final Map<String, Receipt> recent = new ConcurrentHashMap<>();
@@ -70,10 +76,12 @@ final class Operations implements AutoCloseable {
         }
     }
 
-    Optional<Receipt> find(LazyState state, String mirror, String id) {
+    Optional<Receipt> find(LazyState state, String mirror, String id, Clock clock) {
         return Optional.ofNullable(recent.get(id))
                 .filter(one -> one.operation().mirror().equals(mirror))
-                .or(() -> state.get().readToEnd(view -> Receipt.read(view, mirror, id)));
+                .or(() -> state.get()
+                        .readToEnd(view -> Receipt.read(view, mirror, id))
+                        .map(stored -> stored.asOf(clock.millis())));
     }
 
     /**
@@ -83,20 +91,13 @@ final class Operations implements AutoCloseable {
      * @throws CliException API_KEY_REUSED, API_BUSY, and what {@code admit} throws; the operation has then not started
      */
     Receipt submit(Invocation call, LazyState state, Input input, String id, Supplier<Actions.Action> admit) {
-        if (!accepting.add(id)) {
-            throw CliError.API_BUSY.with("one concurrent request per Idempotency-Key");
+        Receipt receipt = find(state, call.mirror(), id, call.clock())
+                .orElseGet(() -> start(call, state, input, id, admit.get()));
+        if (!receipt.fingerprint().equals(digest(input.canonical()))) {
+            throw CliError.API_KEY_REUSED.with(
+                    receipt.operation().verb(), receipt.operation().at());
         }
-        try {
-            Receipt receipt =
-                    find(state, call.mirror(), id).orElseGet(() -> start(call, state, input, id, admit.get()));
-            if (!receipt.fingerprint().equals(digest(input.canonical()))) {
-                throw CliError.API_KEY_REUSED.with(
-                        receipt.operation().verb(), receipt.operation().at());
-            }
-            return receipt;
-        } finally {
-            accepting.remove(id);
-        }
+        return receipt;
     }
 
     private Receipt start(Invocation call, LazyState state, Input input, String id, Actions.Action action) {
@@ -114,40 +115,102 @@ final class Operations implements AutoCloseable {
                 null,
                 null,
                 false);
-        Receipt receipt = new Receipt(digest(input.canonical()), input.quotesCoordinator(), running);
-        Slots slots = input.route() == Route.FAILOVER || input.route() == Route.STOP ? failovers : others;
+        Receipt receipt = new Receipt(
+                digest(input.canonical()),
+                input.quotesCoordinator(),
+                running,
+                stamp.nowMs() + Receipt.LEASE.toMillis());
+        Slots slots = input.isFailover() ? failovers : others;
         if (!slots.take(principal)) {
             throw slots.exhausted("operations", "principal");
         }
+        boolean won = false;
         try {
-            state.get()
-                    .write(List.of(
-                            stamp.operation(call.mirror(), ApiReceipts.VERB, List.of()),
-                            receipt.with(running.unknown()).record(stamp)));
-        } catch (RuntimeException e) {
-            slots.release(principal);
-            throw e;
+            String nonce = call.stamp().operationId();
+            RecordValue first = state.get().claim(receipt.claim(stamp, nonce));
+            won = Receipt.hasNonce(first, nonce);
+            if (!won) {
+                return Receipt.ofClaim(first)
+                        .or(() -> state.get().readToEnd(view -> Receipt.read(view, call.mirror(), id)))
+                        .orElseGet(() -> new Receipt(receipt.fingerprint(), true, running, 0))
+                        .asOf(call.clock().millis());
+            }
+        } finally {
+            if (!won) {
+                slots.release(principal);
+            }
         }
         recent.put(id, receipt);
-        LazyState own = state.handOver();
-        threads.execute(() -> run(call, own, receipt, stamp, action, slots));
+        Run run = new Run(call, state.handOver(), receipt, stamp, input.isFailover());
+        threads.execute(() -> run.carryOut(action, slots));
         return receipt;
     }
 
-    private void run(
-            Invocation call, LazyState state, Receipt receipt, Stamp stamp, Actions.Action action, Slots slots) {
-        OperationReport result = receipt.operation().unknown();
-        try (state) {
-            result = result(receipt.operation(), state, action);
-            call.note(result.url() + " " + result.state());
-            state.get()
-                    .write(List.of(
-                            receipt.with(result).record(stamp.at(call.clock().millis()))));
-        } catch (CliException e) {
-            call.note("warning: failed to store the result of " + result.url() + ": " + e.detail());
-        } finally {
-            slots.release(result.by());
-            remember(receipt.with(result));
+    /** An operation whose claim has won. */
+    private final class Run {
+        private final Invocation call;
+        private final LazyState state;
+        private final Receipt receipt;
+        private final Stamp stamp;
+        private final boolean failover;
+
+        Run(Invocation call, LazyState state, Receipt receipt, Stamp stamp, boolean failover) {
+            this.call = call;
+            this.state = state;
+            this.receipt = receipt;
+            this.stamp = stamp;
+            this.failover = failover;
+        }
+
+        void carryOut(Actions.Action action, Slots slots) {
+            OperationReport result = receipt.operation().unknown();
+            try (state) {
+                RepeatedFailovers.Effects before = effects();
+                renew();
+                result = await(threads.submit(() -> result(receipt.operation(), state, action)));
+                call.note(result.url() + " " + result.state());
+                boolean repeated = failover && before.equals(effects());
+                store(receipt.with(result), repeated);
+                if (repeated) {
+                    state.get().write(state.get().read(view -> RepeatedFailovers.tombstones(view, call.mirror())));
+                }
+            } catch (CliException e) {
+                call.note("warning: failed to store the result of " + result.url() + ": " + e.detail());
+            } catch (ExecutionException e) {
+                LOG.error("{} failed", result.url(), e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                slots.release(result.by());
+                remember(receipt.with(result));
+            }
+        }
+
+        private RepeatedFailovers.Effects effects() {
+            return state.get().read(view -> RepeatedFailovers.Effects.of(view, call.mirror()));
+        }
+
+        private OperationReport await(Future<OperationReport> result) throws InterruptedException, ExecutionException {
+            while (true) {
+                try {
+                    return result.get(RENEWAL.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    renew();
+                }
+            }
+        }
+
+        private void renew() {
+            try {
+                store(receipt.renewed(call.clock().millis()), false);
+            } catch (CliException e) {
+                call.note("warning: other servers may report "
+                        + receipt.operation().url() + " as UNKNOWN: " + e.detail());
+            }
+        }
+
+        private void store(Receipt next, boolean repeated) {
+            state.get().write(List.of(next.record(stamp.at(call.clock().millis()), repeated)));
         }
     }
 

@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,11 @@ import java.util.Optional;
  *
  * @param fingerprint of the route and the fields
  * @param quotesCoordinator see {@link Input#quotesCoordinator}
+ * @param leaseEndMs wall clock until which an operation without a result counts as running; 0 in the receipts of 0.4.0
  */
-record Receipt(String fingerprint, boolean quotesCoordinator, OperationReport operation) {
+record Receipt(String fingerprint, boolean quotesCoordinator, OperationReport operation, long leaseEndMs) {
+    /** It only decides between RUNNING and UNKNOWN: no server takes over an operation. */
+    static final Duration LEASE = Duration.ofSeconds(30);
 
     /** Every daemon keeps the history in memory. */
     private static final int MAX_CHARACTERS = 8 << 10;
@@ -39,7 +43,38 @@ record Receipt(String fingerprint, boolean quotesCoordinator, OperationReport op
     static Optional<Receipt> read(StateView view, String mirror, String id) {
         return view.get(new RecordKey.OperationOutcome(mirror, id))
                 .map(value -> ((RecordValue.Outcome) value).details().get(ApiReceipts.KEY))
-                .map(Receipt::decode);
+                .map(Receipt::decode)
+                .or(() -> view.get(new RecordKey.Operation(mirror, id)).flatMap(Receipt::ofClaim));
+    }
+
+    /** Returns the history entry with which a server competes for the request. It has a nonce and this receipt instead of topics. */
+    StateRecord claim(Stamp stamp, String nonce) {
+        return stamp.operation(
+                operation.mirror(), ApiReceipts.VERB, List.of(nonce, encode(Json.MAPPER.valueToTree(this))));
+    }
+
+    static boolean hasNonce(RecordValue claim, String nonce) {
+        return ((RecordValue.Operation) claim).topics().contains(nonce);
+    }
+
+    /** Returns nothing for the entry of a command, or of a server of 0.4.0. */
+    static Optional<Receipt> ofClaim(RecordValue claim) {
+        RecordValue.Operation entry = (RecordValue.Operation) claim;
+        return entry.verb().equals(ApiReceipts.VERB)
+                ? entry.topics().stream().skip(1).findFirst().map(Receipt::decode)
+                : Optional.empty();
+    }
+
+    /** Returns what is stored while the operation runs. Its state is UNKNOWN, for servers that know no leases. */
+    Receipt renewed(long nowMs) {
+        return new Receipt(fingerprint, quotesCoordinator, operation.unknown(), nowMs + LEASE.toMillis());
+    }
+
+    /** Returns what a stored receipt means at a time. */
+    Receipt asOf(long nowMs) {
+        return operation.exitCode() != null
+                ? this
+                : with(nowMs < leaseEndMs ? operation.running() : operation.unknown());
     }
 
     private static Receipt decode(String json) {
@@ -54,10 +89,11 @@ record Receipt(String fingerprint, boolean quotesCoordinator, OperationReport op
     }
 
     Receipt with(OperationReport next) {
-        return new Receipt(fingerprint, quotesCoordinator, next);
+        return new Receipt(fingerprint, quotesCoordinator, next, leaseEndMs);
     }
 
-    StateRecord record(Stamp stamp) {
+    /** @param repeated whether it is a failover that changed nothing; see {@link RepeatedFailovers} */
+    StateRecord record(Stamp stamp, boolean repeated) {
         ObjectNode tree = Json.MAPPER.valueToTree(this);
         ObjectNode stored = tree.withObjectProperty("operation");
         String json = encode(tree);
@@ -74,7 +110,9 @@ record Receipt(String fingerprint, boolean quotesCoordinator, OperationReport op
                 operation.state() == OperationReport.State.SUCCEEDED,
                 operation.verb() + ": " + operation.state(),
                 stamp.nowMs(),
-                Map.of(ApiReceipts.KEY, json));
+                repeated
+                        ? Map.of(ApiReceipts.KEY, json, RepeatedFailovers.KEY, "true")
+                        : Map.of(ApiReceipts.KEY, json));
     }
 
     private static JsonNode shorten(JsonNode node, int elements) {

@@ -214,6 +214,11 @@ enum Route {
         return !method.equals("GET");
     }
 
+    /** Returns whether a failover needs it. Other requests wait for their timeouts once the source is lost, and must not crowd it out. */
+    boolean isUrgent() {
+        return this == FAILOVER || this == STOP || this == OPERATION;
+    }
+
     /** Returns the name of the command. */
     String verb() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');

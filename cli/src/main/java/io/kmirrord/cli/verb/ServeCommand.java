@@ -7,10 +7,13 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.server.AdminApi;
 import io.kmirrord.cli.server.access.KafkaPermissions;
+import io.kmirrord.cli.server.access.Permissions;
 import io.kmirrord.cli.server.http.HttpListener;
+import io.kmirrord.cli.server.http.TrustedProxies;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 import picocli.CommandLine.Command;
@@ -52,8 +55,23 @@ final class ServeCommand extends ClusterVerb {
                     "Serve a cluster that has no authorizer: every caller may do everything, without credentials or TLS.")
     private boolean evaluation;
 
+    @Option(
+            names = "--trusted-proxy",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description =
+                    "IP addresses or CIDR ranges of HTTP proxies whose X-Forwarded-For header names the caller. Limits per address then apply to each caller.")
+    private List<String> trustedProxies = List.of();
+
+    @Option(
+            names = "--share-client-cert",
+            description =
+                    "Present the client certificate of --command-config when authenticating callers, for a SASL listener with ssl.client.auth=required. The brokers must take the principal from SASL, as they do by default.")
+    private boolean sharesCertificate;
+
     @Override
     int run() {
+        TrustedProxies proxies = new TrustedProxies(trustedProxies);
         InetSocketAddress address = address();
         if (certificate.isPresent() != key.isPresent()
                 || (key.isEmpty() && !evaluation && !address.getAddress().isLoopbackAddress())) {
@@ -66,14 +84,19 @@ final class ServeCommand extends ClusterVerb {
         try (TopicLookup lookup = server.destinations().topics(config)) {
             note("connected to cluster " + lookup.clusterId());
         }
-        KafkaPermissions.requireServable(config, evaluation);
+        KafkaPermissions.requireServable(config, evaluation, sharesCertificate).forEach(this::note);
         if (evaluation) {
             note("Warning: with --evaluation, anyone who can connect to " + listen
                     + " can fail over or delete every mirror.");
         }
-        try (AdminApi api = new AdminApi(server, KafkaPermissions::open, evaluation, claim);
+        Permissions.Source kafka = (cluster, caller) -> KafkaPermissions.open(cluster, caller, sharesCertificate);
+        try (AdminApi api = new AdminApi(server, kafka, evaluation, claim);
                 HttpListener listener = new HttpListener(
-                        address, key.map(file -> new HttpListener.Tls(certificate.orElseThrow(), file)), api::handle)) {
+                        address,
+                        key.map(file -> new HttpListener.Tls(certificate.orElseThrow(), file)),
+                        proxies,
+                        AdminApi::isUrgent,
+                        api::handle)) {
             note("listening on " + (key.isPresent() ? "https://" : "http://")
                     + Utils.formatAddress(address.getHostString(), listener.port()));
             listener.await();

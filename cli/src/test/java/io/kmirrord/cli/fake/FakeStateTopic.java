@@ -22,7 +22,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 
 /**
  * A state topic that is read the moment it is written. Every write is handed to a reaction, which plays the daemons: what
- * it returns is written next. Confined to one thread.
+ * it returns is written next. Reads and writes are thread-safe.
  */
 public final class FakeStateTopic implements StateTopic, StateWriter {
     private final StateView view = new StateView();
@@ -78,7 +78,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
     }
 
     /** Returns what commands wrote, in order; what the daemons wrote is left out. */
-    public List<StateRecord> written() {
+    public synchronized List<StateRecord> written() {
         return List.copyOf(written);
     }
 
@@ -87,7 +87,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
     }
 
     @Override
-    public CompletableFuture<Void> write(List<StateRecord> records) {
+    public synchronized CompletableFuture<Void> write(List<StateRecord> records) {
         if (records.stream().anyMatch(lost)) {
             return CompletableFuture.failedFuture(new TimeoutException("not acknowledged"));
         }
@@ -110,7 +110,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
     }
 
     @Override
-    public <T> CompletableFuture<T> read(Function<StateView, T> question) {
+    public synchronized <T> CompletableFuture<T> read(Function<StateView, T> question) {
         beforeRead.accept(view);
         try {
             return CompletableFuture.completedFuture(question.apply(view));
@@ -130,7 +130,7 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
     }
 
     @Override
-    public void listen(Listener listener) {
+    public synchronized void listen(Listener listener) {
         listeners.add(listener);
         listener.changed(view, List.of());
     }

@@ -5,217 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Json;
-import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.Operator;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
-import io.kmirrord.cli.server.access.Permissions;
-import io.kmirrord.cli.server.http.ApiRequest;
-import io.kmirrord.cli.server.http.ApiResponse;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statetopic.StateTopicConfig;
-import io.kmirrord.testkit.process.Poll;
-import io.netty.handler.codec.http.QueryStringDecoder;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
-import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The mirror west has the topics orders and salaries, and the mirror merger has the topic bids. */
-final class AdminApiTest {
-    private static final Map<String, Set<String>> GRANTS = Map.of(
-            "admin",
-            Set.of(),
-            "owner",
-            Set.of("__mirror_acl.west", "__mirror_acl.merge", "orders", "salaries", "other"),
-            "partial",
-            Set.of("__mirror_acl.west", "orders"));
-
-    private final FakeCluster cluster = new FakeCluster();
-    private volatile long nowMs = FakeCluster.NOW_MS;
-    private AdminApi api = server();
-
-    private record Granted(boolean isAdministrator, Set<String> names) implements Permissions {
-        @Override
-        public Set<String> describable(Set<String> topics) {
-            return topics.stream().filter(names::contains).collect(Collectors.toSet());
-        }
-
-        @Override
-        public boolean mayAlter(Set<String> topics) {
-            return names.containsAll(topics);
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    private record Unnamed(Optional<String> name, StateTopicConfig config, List<String> peers) implements Endpoint {
-        @Override
-        public CliException naming(CliException failure) {
-            return failure;
-        }
-
-        @Override
-        public Endpoint peer(String other) {
-            throw new AssertionError(other);
-        }
-    }
-
-    private record Reply(int status, JsonNode body) {
-        String text() {
-            return body.toString();
-        }
-    }
-
-    private Invocation invocation(String mirror) {
-        InstantSource time = () -> Instant.ofEpochMilli(nowMs);
-        return new Invocation(
-                mirror,
-                new Unnamed(Optional.empty(), StateTopicConfig.of("broker:9092"), List.of()),
-                cluster.destinations(),
-                time.withZone(ZoneOffset.UTC),
-                () -> new Stamp(UUID.randomUUID().toString(), nowMs, new Operator("server", "host", "0.1.0")),
-                line -> {},
-                false);
-    }
-
-    private AdminApi server() {
-        return new AdminApi(
-                invocation(""),
-                (config, caller) -> {
-                    String user = caller.orElseThrow().user();
-                    return new Granted(
-                            user.equals("admin"),
-                            Optional.ofNullable(GRANTS.get(user))
-                                    .orElseThrow(() -> CliError.API_UNAUTHENTICATED.with("rejected")));
-                },
-                false,
-                "sub");
-    }
-
-    @BeforeEach
-    void seed() {
-        cluster.state.seed(
-                Samples.mirror("west", "orders", "sal.*"),
-                Samples.mirror("merger", "bids"),
-                Samples.heartbeat(1, 0),
-                Samples.heartbeat(2, 0));
-        Map.of("orders", "west", "salaries", "west", "bids", "merger").forEach((topic, mirror) -> {
-            cluster.state.seed(
-                    Samples.desired(mirror, topic, Desired.MIRRORING),
-                    Samples.state(mirror, topic, 0, StateName.MIRRORING, 4));
-            cluster.topics.put(topic, Samples.facts(topic, 1));
-        });
-        cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic key
-                        && record.value() instanceof RecordValue.MirrorTopic value
-                ? List.of(Samples.state(
-                        key.mirror(),
-                        key.topic(),
-                        0,
-                        StateName.valueOf(value.desired().name()),
-                        10 + key.revision()))
-                : List.of());
-    }
-
-    @AfterEach
-    void close() {
-        api.close();
-    }
-
-    private void restart() {
-        api.close();
-        api = server();
-    }
-
-    private Reply send(String user, String request) {
-        return send(user, request, UUID.randomUUID().toString());
-    }
-
-    /** Also checks the response against the OpenAPI document, without tolerating undocumented fields. */
-    private Reply send(String user, String request, String key) {
-        String[] parts = request.replace('\'', '"').split(" ", 3);
-        QueryStringDecoder uri = new QueryStringDecoder("/v1/" + parts[1]);
-        String login = Base64.getEncoder().encodeToString((user + ":secret").getBytes(StandardCharsets.UTF_8));
-        ApiResponse response = api.handle(new ApiRequest(
-                parts[0],
-                uri.rawPath(),
-                uri.parameters(),
-                Map.of("authorization", "Basic " + login, "content-type", "application/json", "idempotency-key", key),
-                parts.length > 2 ? parts[2] : "",
-                "192.0.2.1"));
-        Reply reply = new Reply(response.status(), Json.MAPPER.valueToTree(response.body()));
-        JsonNode document = OpenApi.document();
-        document.at("/components/schemas").forEach(one -> ((ObjectNode) one).put("additionalProperties", false));
-        ObjectNode schema = document.path("paths")
-                .path(Objects.requireNonNull(Route.at(uri.rawPath()).get(parts[0]))
-                        .route()
-                        .path)
-                .path(parts[0].toLowerCase(Locale.ROOT))
-                .requiredAt("/responses/" + (reply.status() < 300 ? reply.status() : "default")
-                        + "/content/application~1json/schema")
-                .deepCopy();
-        schema.set("components", document.get("components"));
-        assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                        .getSchema(schema)
-                        .validate(reply.body()))
-                .as(reply.text())
-                .isEmpty();
-        return reply;
-    }
-
-    /** Repeats a request until its operation has ended. */
-    private Reply run(String user, String request, String key) {
-        return Poll.some(
-                        Duration.ofMinutes(1),
-                        () -> Optional.of(send(user, request, key))
-                                .filter(reply ->
-                                        !reply.body().path("state").asText().equals("RUNNING")))
-                .orElseThrow();
-    }
-
-    private Desired desired(String topic) {
-        return cluster.state.view().desired("west", topic).orElseThrow().state();
-    }
-
+final class AdminApiTest extends ApiFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         400 | admin | POST mirrors/west/failover
@@ -328,6 +145,7 @@ final class AdminApiTest {
         run("owner", "POST mirrors/west/pause", "first");
         assertThat(cluster.run("resume", "west").exitCode()).isZero();
         restart();
+        nowMs = FakeCluster.NOW_MS + Receipt.LEASE.toMillis();
 
         assertThat(run("owner", "POST mirrors/west/pause", "first").text()).contains("UNKNOWN", "KM5010");
         assertThat(desired("orders")).isEqualTo(Desired.MIRRORING);
@@ -335,7 +153,7 @@ final class AdminApiTest {
 
     @Test
     void nothingRunsWithoutAStoredReceipt() {
-        cluster.state.lose(record -> record.key() instanceof RecordKey.OperationOutcome);
+        cluster.state.lose(record -> record.key() instanceof RecordKey.Operation);
         for (int attempt = 0; attempt < 6; attempt++) {
             assertThat(send("owner", "POST mirrors/west/pause", "key").status()).isEqualTo(503);
         }
@@ -369,7 +187,7 @@ final class AdminApiTest {
                         List.of("word ".repeat(9_000)),
                         Map.of()));
         cluster.state.seed(StateCodec.checked(
-                new Receipt("f", false, ended).record(new Stamp("id", nowMs, new Operator("a", "b", "c")))));
+                new Receipt("f", false, ended, 0).record(new Stamp("id", nowMs, new Operator("a", "b", "c")), false)));
 
         Reply stored = send("admin", "GET mirrors/west/operations/id");
 
@@ -379,17 +197,25 @@ final class AdminApiTest {
     }
 
     @Test
-    void failedLoginsAreThrottledForAMinute() {
+    void failedLoginsAreThrottledForSeconds() {
         assertThat(IntStream.range(0, 6)
                         .map(attempt -> send("unknown", "GET mirrors").status()))
                 .containsExactly(401, 401, 401, 401, 401, 429);
         assertThat(send("owner", "GET mirrors").status()).isEqualTo(200);
-        nowMs = FakeCluster.NOW_MS + 60_000;
+        nowMs = FakeCluster.NOW_MS + 5_000;
         assertThat(send("unknown", "GET mirrors").status()).isEqualTo(401);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--listen=0.0.0.0:8480", "--tls-key=key.pem", "--listen=8480", "--listen=127.0.0.1:70000"})
+    @ValueSource(
+            strings = {
+                "--listen=0.0.0.0:8480",
+                "--tls-key=key.pem",
+                "--listen=8480",
+                "--trusted-proxy=proxy",
+                "--trusted-proxy=10.0.0.0/33",
+                "--listen=127.0.0.1:70000"
+            })
     void anUnsafeOrInvalidListenerIsRejected(String option) {
         assertThat(cluster.runIn(Map.of(), "serve", option).err()).contains("KM1041");
     }
@@ -453,5 +279,18 @@ final class AdminApiTest {
         assertThat(result.path("rpoBounds").toString())
                 .contains("\"topic\":\"orders\",\"maxMs\":60000,\"proven\":true");
         assertThat(result.at("/loss/certainty").asText()).isEqualTo("UNKNOWN");
+    }
+
+    @Test
+    void aCallerWithAnAclForEveryMirrorIsLoggedOnce() {
+        assertThat(Stream.of("owner", "admin", "broad", "broad")
+                        .map(user -> send(user, "POST mirrors/west/pause {'dryRun':true}")
+                                .status()))
+                .containsOnly(200);
+        assertThat(log)
+                .filteredOn(line -> line.contains("warning"))
+                .singleElement()
+                .asString()
+                .contains("User:broad", "prefix");
     }
 }

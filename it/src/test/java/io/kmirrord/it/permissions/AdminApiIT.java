@@ -268,7 +268,8 @@ final class AdminApiIT {
         api.killAndRestart();
 
         assertThat(api.send(BLUE, pause, "pause").text()).contains("SUCCEEDED").isEqualTo(paused.toString());
-        assertThat(api.send(BLUE, promote, "promote").text()).contains("UNKNOWN", "KM5010");
+        assertThat(api.ended(BLUE, api.send(BLUE, promote, "promote")).toString())
+                .contains("UNKNOWN", "KM5010");
         assertThat(desired("team-blue")).isEqualTo("MIRRORING");
         api.succeed(BLUE, "POST mirrors/team-blue/promote {'yes':true,'quietPeriod':'1s'}");
         Records.write(east.cluster(), "orders-blue", 1, 1);
@@ -300,7 +301,7 @@ final class AdminApiIT {
         assertThat(Console.run("--bootstrap-server", open, "serve", "--listen", "127.0.0.1:0")
                         .err())
                 .contains("KM1041", "has no authorizer");
-        try (Permissions anyone = KafkaPermissions.open(StateTopicConfig.of(open), Optional.empty())) {
+        try (Permissions anyone = KafkaPermissions.open(StateTopicConfig.of(open), Optional.empty(), false)) {
             assertThat(anyone.isAdministrator()).isTrue();
         }
     }

@@ -15,6 +15,7 @@ import io.kmirrord.cli.plan.ConfigEditPlan;
 import io.kmirrord.cli.plan.CreatePlan;
 import io.kmirrord.cli.plan.DeletePlan;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ConfigReport;
 import io.kmirrord.cli.report.FailedCheckReport;
@@ -39,7 +40,7 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
         try (var destination = call.open(!change.dryRun())) {
             if (check) {
                 // Before the daemons are troubled.
-                destination.readToEnd(view -> create.decide(view, stamp));
+                destination.readToEnd(view -> create.decideWithinLimits(view, stamp));
                 var report = new SourceCheckRequest(call, change.timeout())
                         .run(destination, create.check(), stamp.operationId(), true);
                 if (!report.isOk() && !change.dryRun()) {
@@ -51,11 +52,11 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
                 }
                 call.note(report.summary());
             }
-            new AddressCheck(call).run(destination, List.of(view -> create.decide(view, stamp)));
-            return carried.run(destination, view -> create.decide(view, stamp));
+            new AddressCheck(call).run(destination, List.of(view -> create.decideWithinLimits(view, stamp)));
+            return carried.run(destination, view -> create.decideWithinLimits(view, stamp));
         } catch (CliException e) {
             if (change.dryRun() && !check && e.error() == CliError.STATE_TOPIC_MISSING) {
-                var plan = create.decide(new StateView(), stamp);
+                var plan = create.decideWithinLimits(new StateView(), stamp);
                 return new ChangeReport(
                         "create",
                         call.mirror(),
@@ -101,6 +102,9 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
         Requests requests = new Requests(call, destination, call.mirror(), change.timeout());
         long expiresMs = requests.expiresMs();
         var unused = destination.readToEnd(view -> MirrorSnapshot.definition(view, call.mirror()));
+        destination
+                .read(view -> StateQuota.of(view, call.mirror(), stamp.nowMs()))
+                .require();
         RecordKey.Request key = requests.send(
                 stamp.operationId(), new SyncRequest(expiresMs), stamp.operation(call.mirror(), "sync", List.of()));
         var outcome = requests.require(

@@ -81,13 +81,22 @@ public record Credentials(String user, String secret, boolean bearer) {
         return "User:" + user;
     }
 
-    /** Returns the server's client properties with this identity, and nothing of the server's own. */
-    Map<String, Object> replacing(Map<String, Object> server) {
-        requireSasl(server);
+    /** Returns client properties without their TLS certificate. */
+    static Map<String, Object> withoutCertificate(Map<String, Object> server) {
         Map<String, Object> client = new HashMap<>(server);
-        client.keySet()
-                .removeIf(key ->
-                        key.startsWith("sasl.") || key.startsWith("ssl.keystore.") || key.equals("ssl.key.password"));
+        client.keySet().removeIf(key -> key.startsWith("ssl.keystore.") || key.equals("ssl.key.password"));
+        return client;
+    }
+
+    /**
+     * Returns the server's client properties with this identity instead of the server's own.
+     *
+     * @param certificate whether the server's TLS certificate stays, from which a custom principal builder could take the principal
+     */
+    Map<String, Object> replacing(Map<String, Object> server, boolean certificate) {
+        requireSasl(server);
+        Map<String, Object> client = certificate ? new HashMap<>(server) : withoutCertificate(server);
+        client.keySet().removeIf(key -> key.startsWith("sasl."));
         if (bearer) {
             client.put(SaslConfigs.SASL_MECHANISM, OAuthBearerLoginModule.OAUTHBEARER_MECHANISM);
             client.put(SaslConfigs.SASL_LOGIN_CALLBACK_HANDLER_CLASS, ForwardedToken.class);

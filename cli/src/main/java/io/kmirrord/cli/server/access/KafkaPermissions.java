@@ -6,8 +6,10 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,12 +24,14 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
@@ -42,9 +46,12 @@ public final class KafkaPermissions implements Permissions {
     /** Every request bootstraps, and must get past several dead hosts. */
     private static final int BROKER_TIMEOUT_MS = 4_000;
 
-    /** Matches few ACLs or none: only the error of the request matters. */
+    private static final String CERTIFICATE_REMEDY =
+            "if the listener has ssl.client.auth=required, start the server with --share-client-cert, or connect it to another SASL listener";
+
+    /** Matches the ACLs that apply to every mirror. */
     private static final AclBindingFilter PROBE = new AclBindingFilter(
-            new ResourcePatternFilter(ResourceType.TOPIC, Permissions.resource(""), PatternType.LITERAL),
+            new ResourcePatternFilter(ResourceType.TOPIC, Permissions.resource(""), PatternType.MATCH),
             AccessControlEntryFilter.ANY);
 
     private final Admin admin;
@@ -67,21 +74,55 @@ public final class KafkaPermissions implements Permissions {
     /**
      * Checks, as the server's own principal, that a cluster can be served.
      *
+     * @param certificate whether the callers' connections present the server's client certificate
+     * @return warnings about its ACLs
      * @throws CliException CANNOT_SERVE, UNREACHABLE
      */
-    public static void requireServable(StateTopicConfig cluster, boolean evaluation) {
+    public static List<String> requireServable(StateTopicConfig cluster, boolean evaluation, boolean certificate) {
         try (KafkaPermissions own = new KafkaPermissions(cluster.clientProperties())) {
             own.requireAuthorizer(!evaluation);
-        }
-        if (!evaluation) {
+            if (evaluation) {
+                return List.of();
+            }
             Credentials.requireSasl(cluster.clientProperties());
+            if (!certificate) {
+                requireNoCertificateNeeded(cluster.clientProperties());
+            }
+            return own.aclWarnings();
         }
     }
 
-    /** Implements {@link Permissions.Source}. */
-    public static Permissions open(StateTopicConfig cluster, Optional<Credentials> caller) {
-        KafkaPermissions opened = new KafkaPermissions(
-                caller.map(one -> one.replacing(cluster.clientProperties())).orElse(cluster.clientProperties()));
+    /** Any error counts: under TLS 1.3, a client can see the rejected handshake as a mere disconnection. */
+    private static void requireNoCertificateNeeded(Map<String, Object> server) {
+        Map<String, Object> client = Credentials.withoutCertificate(server);
+        if (client.size() == server.size()) {
+            return;
+        }
+        try (KafkaPermissions probe = new KafkaPermissions(client)) {
+            error(probe.admin.describeCluster().clusterId()).ifPresent(cause -> {
+                throw CliError.CANNOT_SERVE.withRemedy(
+                        CERTIFICATE_REMEDY,
+                        "the listener accepts no connection without the server's client certificate ("
+                                + cause.getClass().getSimpleName() + "), so no caller could authenticate");
+            });
+        }
+    }
+
+    private List<String> aclWarnings() {
+        KafkaFuture<Collection<AclBinding>> acls = admin.describeAcls(PROBE).values();
+        return passes(acls, ClusterAuthorizationException.class, Set.of())
+                ? BroadAcls.of(value(acls))
+                : List.of(
+                        "Warning: cannot check for ACLs that grant every mirror, because the server's principal lacks DESCRIBE on the"
+                                + " cluster. List them with: kafka-acls.sh --list --resource-pattern-type match --topic "
+                                + Permissions.resource(""));
+    }
+
+    /** Implements {@link Permissions.Source}; see {@link #requireServable} for {@code certificate}. */
+    public static Permissions open(StateTopicConfig cluster, Optional<Credentials> caller, boolean certificate) {
+        KafkaPermissions opened =
+                new KafkaPermissions(caller.map(one -> one.replacing(cluster.clientProperties(), certificate))
+                        .orElse(cluster.clientProperties()));
         try {
             opened.authenticate(caller.isPresent());
             return opened;
@@ -203,6 +244,10 @@ public final class KafkaPermissions implements Permissions {
     private static CliException failure(Throwable cause) {
         if (cause instanceof UnsupportedSaslMechanismException) {
             return CliError.API_UNAUTHENTICATED.with("the brokers do not accept this kind of credentials");
+        }
+        if (cause instanceof SslAuthenticationException) {
+            return CliError.CANNOT_SERVE.withRemedy(
+                    "check the server's truststore; " + CERTIFICATE_REMEDY, "the TLS handshake with a broker failed");
         }
         return cause instanceof SaslAuthenticationException
                 ? CliError.API_UNAUTHENTICATED.with("Kafka rejected the credentials")

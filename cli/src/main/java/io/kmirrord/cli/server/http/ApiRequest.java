@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param path not decoded, because no valid path needs an escape
  * @param headers by lower-case name
- * @param address of the TCP peer
+ * @param address of the caller: the TCP peer, or the client of a trusted proxy
  */
 public record ApiRequest(
         String method,

@@ -19,7 +19,12 @@ public record ApiResponse(int status, Object body, Map<String, String> headers) 
         Map<String, String> headers = switch (status) {
             case 401 ->
                 Map.of("WWW-Authenticate", "Basic realm=\"kmirrord\", charset=\"UTF-8\", Bearer realm=\"kmirrord\"");
-            case 429 -> Map.of("Retry-After", failure.error() == CliError.API_BUSY ? "1" : "60");
+            case 429 ->
+                Map.of(
+                        "Retry-After",
+                        failure.error() == CliError.API_BUSY
+                                ? "1"
+                                : failure.error() == CliError.API_THROTTLED ? "5" : "60");
             default -> Map.of();
         };
         return new ApiResponse(status, ErrorReport.of(failure), headers);
@@ -39,12 +44,12 @@ public record ApiResponse(int status, Object body, Map<String, String> headers) 
         return error == null
                 ? byExitCode
                 : switch (error) {
-                    case NOT_AGREED -> 400;
+                    case NOT_AGREED, RESERVED_TOPIC -> 400;
                     case API_UNAUTHENTICATED -> 401;
                     case API_FORBIDDEN -> 403;
                     case API_NOT_FOUND, UNKNOWN_MIRROR -> 404;
                     case API_KEY_REUSED -> 422;
-                    case API_BUSY, API_THROTTLED -> 429;
+                    case API_BUSY, API_THROTTLED, STATE_QUOTA -> 429;
                     case CANNOT_SERVE -> 503;
                     default -> byExitCode;
                 };

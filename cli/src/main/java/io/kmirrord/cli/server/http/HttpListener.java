@@ -42,6 +42,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +59,10 @@ public final class HttpListener implements AutoCloseable {
 
     private final Slots connections = new Slots(256, 64);
     private final Slots requests = new Slots(MAX_REQUESTS, MAX_REQUESTS / 2);
-    private final ExecutorService workers = Threads.pool("mirrorctl-request", MAX_REQUESTS);
+    private final Slots urgentRequests = new Slots(MAX_REQUESTS, MAX_REQUESTS / 2);
+    private final ExecutorService workers = Threads.pool("mirrorctl-request", 2 * MAX_REQUESTS);
+    private final TrustedProxies proxies;
+    private final Predicate<ApiRequest> urgent;
     private final Function<ApiRequest, ApiResponse> handler;
     private final EventLoopGroup loop;
     private final Channel listening;
@@ -82,11 +86,19 @@ public final class HttpListener implements AutoCloseable {
     /**
      * Starts to listen.
      *
+     * @param urgent whether a request has slots that the others cannot take; must not block
      * @param handler may block; called on several threads
      * @throws CliException CANNOT_SERVE
      */
-    public HttpListener(InetSocketAddress address, Optional<Tls> tls, Function<ApiRequest, ApiResponse> handler) {
+    public HttpListener(
+            InetSocketAddress address,
+            Optional<Tls> tls,
+            TrustedProxies proxies,
+            Predicate<ApiRequest> urgent,
+            Function<ApiRequest, ApiResponse> handler) {
         Optional<SslContext> ssl = tls.map(Tls::context);
+        this.proxies = proxies;
+        this.urgent = urgent;
         this.handler = handler;
         this.loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         ChannelFuture bound = new ServerBootstrap()
@@ -120,11 +132,13 @@ public final class HttpListener implements AutoCloseable {
 
     private void accept(SocketChannel channel, Optional<SslContext> ssl) {
         String address = channel.remoteAddress().getAddress().getHostAddress();
-        if (!connections.take(address)) {
+        // A proxy carries the connections of many callers, so only the total limits it.
+        String holder = proxies.contains(address) ? channel.id().asLongText() : address;
+        if (!connections.take(holder)) {
             Future<?> unused = channel.close();
             return;
         }
-        Future<?> unused = channel.closeFuture().addListener(closed -> connections.release(address));
+        Future<?> unused = channel.closeFuture().addListener(closed -> connections.release(holder));
         ssl.ifPresent(context -> channel.pipeline().addLast(context.newHandler(channel.alloc())));
         channel.pipeline()
                 .addLast(
@@ -162,10 +176,11 @@ public final class HttpListener implements AutoCloseable {
             channel.config().setAutoRead(false);
             try {
                 ApiRequest request = decode(received, address);
-                if (!requests.take(address)) {
-                    throw requests.exhausted("requests", "address");
+                Slots slots = urgent.test(request) ? urgentRequests : requests;
+                if (!slots.take(request.address())) {
+                    throw slots.exhausted("requests", "address");
                 }
-                workers.execute(() -> respond(channel, request));
+                workers.execute(() -> respond(channel, request, slots));
             } catch (CliException e) {
                 send(channel, ApiResponse.of(e));
             }
@@ -182,7 +197,7 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
-    private static ApiRequest decode(FullHttpRequest received, String address) {
+    private ApiRequest decode(FullHttpRequest received, String address) {
         if (received.decoderResult().isFailure()) {
             throw CliError.API_BAD_REQUEST.with(
                     "it is not HTTP/1.1, or its URL or headers exceed " + MAX_HEADER_BYTES + " bytes");
@@ -192,20 +207,22 @@ public final class HttpListener implements AutoCloseable {
                 .forEach(one -> headers.merge(
                         one.getKey().toLowerCase(Locale.ROOT), one.getValue(), (first, next) -> first + ", " + next));
         try {
-            QueryStringDecoder uri = new QueryStringDecoder(received.uri());
+            // By default, the decoder drops all parameters after the 1,024th.
+            QueryStringDecoder uri =
+                    new QueryStringDecoder(received.uri(), StandardCharsets.UTF_8, true, MAX_HEADER_BYTES);
             return new ApiRequest(
                     received.method().name(),
                     uri.rawPath(),
                     uri.parameters(),
                     headers,
                     received.content().toString(StandardCharsets.UTF_8),
-                    address);
+                    proxies.caller(address, headers.getOrDefault("x-forwarded-for", "")));
         } catch (IllegalArgumentException e) {
             throw CliError.API_BAD_REQUEST.with("its URL has an invalid escape");
         }
     }
 
-    private void respond(Channel channel, ApiRequest request) {
+    private void respond(Channel channel, ApiRequest request, Slots slots) {
         ApiResponse response =
                 ApiResponse.of(new CliException(ExitCode.INTERNAL, "internal error; see the server's log"));
         try {
@@ -213,7 +230,7 @@ public final class HttpListener implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.error("The {} failed", request, e);
         } finally {
-            requests.release(request.address());
+            slots.release(request.address());
             send(channel, response);
         }
     }

@@ -23,13 +23,15 @@ final class CredentialsTest {
     @ValueSource(strings = {"a:b", "x\" tokenauth=\"true", "\\", "${file:a:b}", "ü€ /*;*/ .123"})
     void kafkaReadsAnyPasswordLiterally(String password) {
         Map<String, Object> client = Credentials.of(basic("ada:" + password), "sub")
-                .replacing(Map.of(
-                        "security.protocol",
-                        "SASL_SSL",
-                        "sasl.client.callback.handler.class",
-                        "Own",
-                        "ssl.keystore.location",
-                        "own.p12"));
+                .replacing(
+                        Map.of(
+                                "security.protocol",
+                                "SASL_SSL",
+                                "sasl.client.callback.handler.class",
+                                "Own",
+                                "ssl.keystore.location",
+                                "own.p12"),
+                        false);
         String jaas = String.valueOf(client.get("sasl.jaas.config"));
 
         assertThat(client).containsOnlyKeys("security.protocol", "sasl.mechanism", "sasl.jaas.config");
@@ -61,7 +63,24 @@ final class CredentialsTest {
 
     @Test
     void aListenerThatWouldIgnoreCredentialsIsRejected() {
-        assertThatThrownBy(() -> Credentials.of(basic("ada:x"), "sub").replacing(Map.of("security.protocol", "SSL")))
+        assertThatThrownBy(() ->
+                        Credentials.of(basic("ada:x"), "sub").replacing(Map.of("security.protocol", "SSL"), false))
                 .hasMessageContaining("KM1041");
+    }
+
+    @Test
+    void aSharedCertificateComesWithoutTheServersLogin() {
+        Map<String, Object> server = Map.of(
+                "security.protocol",
+                "SASL_SSL",
+                "sasl.login.class",
+                "Own",
+                "ssl.keystore.key",
+                "key",
+                "ssl.key.password",
+                "p");
+        assertThat(Credentials.of(basic("ada:x"), "sub").replacing(server, true))
+                .containsKeys("ssl.keystore.key", "ssl.key.password")
+                .doesNotContainKey("sasl.login.class");
     }
 }

@@ -12,18 +12,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class HttpListenerTest {
     private static final String GET = "GET / HTTP/1.1\r\n\r\n";
 
+    private final List<ApiRequest> received = new CopyOnWriteArrayList<>();
     private final Semaphore entered = new Semaphore(0);
     private final CompletableFuture<ApiResponse> response = new CompletableFuture<>();
-    private final HttpListener listener =
-            new HttpListener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), request -> {
+    private final HttpListener listener = new HttpListener(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            Optional.empty(),
+            new TrustedProxies(List.of("127.0.0.1", "10.1.0.0/16", "fd00::/8")),
+            request -> request.method().equals("POST"),
+            request -> {
+                received.add(request);
                 entered.release();
                 return response.join();
             });
@@ -68,11 +77,39 @@ final class HttpListenerTest {
         assertThat(entered.tryAcquire(running.size(), 1, TimeUnit.MINUTES)).isTrue();
 
         assertThat(read(send(GET))).startsWith("HTTP/1.1 429").contains("Retry-After: 1", "KM4010");
+        running.add(send("POST /failover HTTP/1.1\r\n\r\n"));
+        running.add(send("GET / HTTP/1.1\r\nX-Forwarded-For: 192.0.2.7\r\n\r\n"));
+        assertThat(entered.tryAcquire(2, 1, TimeUnit.MINUTES)).isTrue();
 
         response.complete(ApiResponse.ok("done"));
         for (Socket socket : running) {
             assertThat(read(socket)).containsOnlyOnce("HTTP/1.1 200");
         }
         assertThat(read(send(GET))).contains("done");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "192.0.2.1, 192.0.2.2 | 192.0.2.2",
+                "192.0.2.1, 10.1.9.9, fd00::1 | 192.0.2.1",
+                "192.0.2.1, 10.2.0.1 | 10.2.0.1",
+                "192.0.2.1, unknown | 127.0.0.1"
+            })
+    void onlyTrustedProxiesNameTheCaller(String header, String caller) throws IOException {
+        response.complete(ApiResponse.ok("done"));
+        assertThat(read(send("GET / HTTP/1.1\r\nX-Forwarded-For: " + header + "\r\n\r\n")))
+                .contains("done");
+        assertThat(received).map(ApiRequest::address).containsExactly(caller);
+        assertThat(new TrustedProxies(List.of()).caller("127.0.0.1", header)).isEqualTo("127.0.0.1");
+    }
+
+    @Test
+    void noParameterOfALongQueryIsDropped() throws IOException {
+        response.complete(ApiResponse.ok("done"));
+        assertThat(read(send("GET /?" + "topics=a&".repeat(1_500) + "consistent=true HTTP/1.1\r\n\r\n")))
+                .contains("done");
+        assertThat(received.get(0).query()).containsKey("consistent");
     }
 }

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.plan.DesiredStatePlan;
+import io.kmirrord.cli.plan.StateQuota;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Rejects a request that is invalid or beyond a limit before Kafka or a daemon works on it. For one thread. */
+record Admission(Input input, String mirror, boolean administrator) {
+    /** Kafka authorizes each name that a team sends. */
+    private static final int MAX_TEAM_ITEMS = 1_000;
+
+    private static final int MAX_ITEMS = 10_000;
+
+    /** @param own the number of the mirror's topics, all of which a request may name */
+    void requireCounts(int own) {
+        int limit = Math.max(own, administrator ? MAX_ITEMS : MAX_TEAM_ITEMS);
+        input.values().forEach((field, value) -> {
+            if (value.size() > limit) {
+                throw CliError.API_BAD_REQUEST.with(
+                        field.key + " has " + value.size() + " entries; accepted: up to " + limit);
+            }
+        });
+    }
+
+    /** Throws STATE_QUOTA if a change must wait. Every accepted request stores a receipt, even if it changes nothing. */
+    void requireQuota(Destination state, long nowMs) {
+        boolean move = EnumSet.of(Route.PROMOTE, Route.SWITCHOVER, Route.FAILBACK, Route.DELETE)
+                .contains(input.route());
+        if ((administrator && move) || state.read(this::restoresService)) {
+            return;
+        }
+        StateQuota quota = state.read(view -> StateQuota.of(view, mirror, nowMs));
+        if (administrator) {
+            quota.require();
+        } else {
+            quota.requireForTeam();
+        }
+    }
+
+    /** Returns whether it resumes a paused topic or retries a failed stop. */
+    private boolean restoresService(StateView view) {
+        if (input.route() != Route.RESUME && input.route() != Route.RECOVER) {
+            return false;
+        }
+        MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
+        TopicPatterns patterns = input.patterns(Field.TOPICS);
+        // A request that its operation rejects could be repeated without end.
+        if (!patterns.unmatchedBy(facts.topics().keySet()).isEmpty()) {
+            return false;
+        }
+        List<StateView.DesiredTopic> selected = DesiredStatePlan.matching(facts, patterns);
+        Stream<StateView.DesiredTopic> stopped = selected.stream().filter(topic -> topic.state() == Desired.STOPPED);
+        return input.route() == Route.RESUME
+                ? selected.stream().anyMatch(topic -> topic.state() == Desired.PAUSED)
+                        && stopped.map(StateView.DesiredTopic::topic).noneMatch(patterns.literals()::contains)
+                : stopped.flatMap(topic -> facts.statesOf(topic.topicId()).values().stream())
+                        .anyMatch(partition -> partition.state() == StateName.FAILED);
+    }
+}

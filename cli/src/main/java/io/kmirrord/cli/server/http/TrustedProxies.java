@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server.http;
+
+import io.kmirrord.cli.io.CliError;
+import io.netty.util.NetUtil;
+import java.math.BigInteger;
+import java.util.List;
+
+/** The proxies whose X-Forwarded-For header names the caller. It resolves no host name. Immutable. */
+public final class TrustedProxies {
+    private final List<Network> networks;
+
+    private record Network(int bytes, int hostBits, BigInteger prefix) {
+        boolean contains(byte[] address) {
+            return address.length == bytes
+                    && new BigInteger(1, address).shiftRight(hostBits).equals(prefix);
+        }
+    }
+
+    /** Reads IP addresses and CIDR ranges, or throws CANNOT_SERVE. */
+    public TrustedProxies(List<String> texts) {
+        networks = texts.stream().map(TrustedProxies::network).toList();
+    }
+
+    private static Network network(String text) {
+        String[] parts = text.split("/", 2);
+        byte[] address = NetUtil.createByteArrayFromIpAddressString(parts[0]);
+        if (address != null && (parts.length == 1 || parts[1].matches("[0-9]{1,3}"))) {
+            int hostBits = parts.length == 1 ? 0 : address.length * Byte.SIZE - Integer.parseInt(parts[1]);
+            if (hostBits >= 0) {
+                return new Network(address.length, hostBits, new BigInteger(1, address).shiftRight(hostBits));
+            }
+        }
+        throw CliError.CANNOT_SERVE.withRemedy(
+                "pass --trusted-proxy with a value such as 10.0.0.5 or 10.0.0.0/24",
+                "'" + text + "' is neither an IP address nor a CIDR range");
+    }
+
+    boolean contains(String address) {
+        byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
+        return bytes != null && networks.stream().anyMatch(network -> network.contains(bytes));
+    }
+
+    /** Returns the last address that a trusted proxy has added. The caller can have written all earlier ones. */
+    String caller(String peer, String forwardedFor) {
+        String[] hops = forwardedFor.split(",", -1);
+        String caller = peer;
+        for (int hop = hops.length - 1; hop >= 0 && contains(caller); hop--) {
+            byte[] address = NetUtil.createByteArrayFromIpAddressString(hops[hop].strip());
+            if (address == null) {
+                break;
+            }
+            caller = NetUtil.bytesToIpAddress(address);
+        }
+        return caller;
+    }
+}

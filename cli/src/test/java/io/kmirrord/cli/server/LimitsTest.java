@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.process.Poll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The limits of requests and of what a mirror stores, through the API and the command line. */
+final class LimitsTest extends ApiFixture {
+    private static final String ZEROS = "0".repeat(260_000) + "1";
+    private static final String CHANGE = "PATCH mirrors/west {'set':{'on.gap':'fail'}}";
+
+    /** Stores definitions of 260 kB, as 0.4.0 accepted them. */
+    private void stored(int revisions) {
+        IntStream.range(2, 2 + revisions)
+                .forEach(revision -> cluster.state.seed(new StateRecord(
+                        new RecordKey.Mirror("west", revision, "old"),
+                        new RecordValue.Mirror(
+                                Map.of("source.profile", "west", "retry.max.attempts", ZEROS),
+                                List.of("orders", "sal.*"),
+                                List.of(),
+                                null,
+                                0,
+                                false,
+                                nowMs))));
+    }
+
+    private static String names(int count, String format) {
+        return IntStream.range(0, count).mapToObj(format::formatted).collect(Collectors.joining(","));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retry.max.attempts", "max.cut.records", "topic.config.retention.ms"})
+    void aLongValueIsRejectedWhicheverWayItIsWritten(String key, @TempDir Path dir) throws IOException {
+        String value = "0".repeat(2_000) + "1000";
+        String problem = key + " has 2004 characters";
+        for (String request : List.of("PATCH mirrors/west {", "PUT mirrors/new {'source':'west',")) {
+            Reply reply = send("admin", request + "'set':{'" + key + "':'" + value + "'}}");
+            assertThat(reply.status()).isEqualTo(400);
+            assertThat(reply.text()).contains(problem);
+        }
+        assertThat(cluster.run("config", "west", "--set", key + "=" + value).err())
+                .contains(problem);
+        assertThat(cluster.run("create", "new", "--source", "west", "--set", key + "=" + value)
+                        .err())
+                .contains(problem);
+        Path file = Files.writeString(
+                dir.resolve("mirrors.yaml"),
+                "mirrors:\n  new:\n    source: west\n    settings:\n      " + key + ": '" + value + "'\n");
+        assertThat(cluster.run("apply", "-f", file.toString()).err()).contains(problem);
+        assertThat(cluster.state.written()).isEmpty();
+    }
+
+    @Test
+    void aDefinitionMustFitOnceItIsStarted() {
+        assertThat(cluster.run("config", "west", "--add-topics", names(2_500, "t%0200d"))
+                        .err())
+                .contains("KM1003", "bytes");
+        assertThat(cluster.run("config", "west", "--set", "groups.include=" + names(2_500, "group-%d"))
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void aTeamUsesHalfOfTheQuotaWhichThenDrains() {
+        stored(18);
+        Reply reply = send("owner", CHANGE);
+        assertThat(reply.status()).isEqualTo(429);
+        assertThat(reply.text()).contains("KM2072", "accepted in about");
+        assertThat(cluster.state.written()).isEmpty();
+        assertThat(cluster.run("config", "west", "--set", "on.long.pause=ignore")
+                        .exitCode())
+                .isZero();
+
+        nowMs = FakeCluster.NOW_MS + Duration.ofHours(3).toMillis();
+        assertThat(run("owner", CHANGE, "key").text()).contains("SUCCEEDED");
+    }
+
+    @Test
+    void whatTheDaemonsHaveNotRemovedCountsAtAnyAge() {
+        stored(50);
+        nowMs = FakeCluster.NOW_MS + Duration.ofDays(30).toMillis();
+        assertThat(send("owner", CHANGE).text()).contains("KM2072", "cleanup.delay.ms");
+    }
+
+    @Test
+    void anExceededQuotaBlocksNeitherAFailoverNorTheRepair() {
+        assertThat(cluster.run("pause", "west", "--topics", "orders").exitCode())
+                .isZero();
+        stored(35);
+        assertThat(List.of(
+                        "config west --set on.gap=fail",
+                        "pause west",
+                        "sync west",
+                        "start west",
+                        "failover west --drill --yes"))
+                .allSatisfy(line ->
+                        assertThat(cluster.run(line.split(" ", -1)).err()).contains("KM2072"));
+        assertThat(cluster.run("pause", "merger").exitCode()).isZero();
+        assertThat(run("owner", "POST mirrors/west/resume", "resume").text()).contains("SUCCEEDED");
+        assertThat(send("owner", "POST mirrors/west/resume").status()).isEqualTo(429);
+
+        run("owner", "POST mirrors/west/failover {'yes':true,'topics':['orders'],'timeout':'1s'}", "key");
+        assertThat(desired("orders")).isEqualTo(Desired.STOPPED);
+        assertThat(cluster.run("failover", "west", "--yes", "--no-wait").exitCode())
+                .isZero();
+        assertThat(desired("salaries")).isEqualTo(Desired.STOPPED);
+        assertThat(cluster.run("config", "west", "--unset", "retry.max.attempts")
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void repeatedFailoversAreAllAcceptedButNotAllKept() {
+        String request = "POST mirrors/west/failover {'yes':true,'timeout':'1ms'}";
+        String effective = run("owner", request, "first").body().path("id").asText();
+        for (int repeat = 1; repeat <= RepeatedFailovers.KEPT + 5; repeat++) {
+            nowMs = FakeCluster.NOW_MS + repeat;
+            String key = "key" + repeat;
+            assertThat(unvalidated(api, "owner", request, key).status()).isEqualTo(202);
+            assertThat(Poll.until(
+                            Duration.ofMinutes(1),
+                            () -> unvalidated(api, "owner", request, key).body().has("exitCode")))
+                    .isTrue();
+        }
+        assertThat(cluster.state.view().operations("west"))
+                .hasSize(RepeatedFailovers.KEPT + 2)
+                .containsKey(new RecordKey.Operation("west", effective));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        topics | owner | POST mirrors/west/pause {'topics':[MANY]}
+        exclude | owner | POST mirrors/west/failover {'yes':true,'consistent':true,'exclude':[MANY]}
+        topics | admin | PUT mirrors/new {'source':'west','topics':[MANY]}
+        addTopics | admin | PATCH mirrors/west {'addTopics':['(']}
+        topics | admin | POST mirrors/west/start {'topics':['__consumer_offsets']}
+        from | admin | POST mirrors/west/start {'from':'+999999999-01-01T00:00Z'}
+        timeout | owner | POST mirrors/west/pause {'timeout':'soon'}
+        quietPeriod | owner | POST mirrors/west/promote {'yes':true,'quietPeriod':'0s'}
+        offsetGap | owner | POST mirrors/west/stop {'yes':true,'offsetGap':5}
+        on.gap | owner | PATCH mirrors/west {'set':{'on.gap':'maybe'}}
+        unset | owner | PATCH mirrors/west {'unset':['on.gap']}
+        """)
+    void anInvalidRequestIsRejectedWithTheNameOfItsField(String field, String user, String request) {
+        Reply reply = send(user, request.replace("MANY", names(24_000, "'t%d'")));
+        assertThat(reply.status()).as(reply.text()).isEqualTo(400);
+        assertThat(reply.body().at("/error/message").asText()).contains(field);
+        assertThat(cluster.state.written()).isEmpty();
+    }
+
+    @Test
+    void everyFieldOfEveryChangeRejectsWrongTypesAndLongValues() {
+        String text = "'" + "x".repeat(1_001) + "'";
+        for (Route route : Stream.of(Route.values()).filter(Route::changes).toList()) {
+            String start = route.method + " "
+                    + new Route.Target(route, "west", "").path().substring("/v1/".length());
+            for (Field field : route.fields) {
+                for (String value : List.of("null", "-1", "1e99", "[[]]", "{'a':1}", text, "[" + text + "]")) {
+                    Reply reply = unvalidated(api, "admin", start + " {'" + field.key + "':" + value + "}", "key");
+                    assertThat(reply.status()).as(reply.text()).isEqualTo(400);
+                    assertThat(reply.text()).contains(field.key);
+                }
+            }
+        }
+    }
+}
