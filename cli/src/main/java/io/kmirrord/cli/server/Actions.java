@@ -3,6 +3,7 @@ package io.kmirrord.cli.server;
 
 import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
@@ -15,6 +16,8 @@ import io.kmirrord.cli.operation.failover.MovePreview;
 import io.kmirrord.cli.operation.failover.PromoteRun;
 import io.kmirrord.cli.operation.mirror.MirrorChanges;
 import io.kmirrord.cli.operation.mirror.MirrorQueries;
+import io.kmirrord.cli.operation.mirror.VerifyRun;
+import io.kmirrord.cli.operation.start.EndDrillRun;
 import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.operation.switchover.SwitchoverAbort;
 import io.kmirrord.cli.operation.switchover.SwitchoverRequest;
@@ -29,6 +32,7 @@ import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.plan.StartRequestPlan;
+import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.HistoryReport;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -36,6 +40,7 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -80,6 +85,11 @@ record Actions(Invocation call, Input input) {
             case CONFIG -> configure(changes, current);
             case DELETE -> state -> changes.delete(state.get(), GIVEN);
             case SYNC -> state -> changes.sync(state.get());
+            case CHECK -> state -> queries.check(state.get(), mode.timeout());
+            case VERIFY, VERIFY_STATUS -> verify(topics);
+            case END_DRILL ->
+                state -> new EndDrillRun(call, mode, topics, input.has(Field.CONFIRM_CONSUMERS))
+                        .carryOut(state.get(), GIVEN);
             case START -> start(mode);
             case STOP -> desiredState(DesiredStateVerb.STOP, topics, mode);
             case PAUSE -> desiredState(DesiredStateVerb.PAUSE, topics, mode);
@@ -133,6 +143,26 @@ record Actions(Invocation call, Input input) {
         return state -> changes.configure(state.get(), plan);
     }
 
+    private Action verify(TopicPatterns topics) {
+        input.requireNotBoth(Field.STOP, Field.TOPICS);
+        input.number(Field.RATE).flatMap(VerifyRun::rateProblem).ifPresent(problem -> {
+            throw CliError.API_BAD_REQUEST.with(Field.RATE.key + " " + problem);
+        });
+        VerifyRun run = new VerifyRun(call, topics, input.number(Field.RATE));
+        if (input.has(Field.STOP)) {
+            return state -> new ChangeReport(
+                    "verify",
+                    call.mirror(),
+                    ChangeReport.Phase.ENDED,
+                    List.of(),
+                    List.of(),
+                    List.of(run.stop(state.get())),
+                    Map.of());
+        }
+        Duration timeout = input.duration(Field.TIMEOUT, Durations.parse(VerifyRun.DEFAULT_TIMEOUT));
+        return state -> input.isQuery() ? run.status(state.get()) : run.carryOut(state.get(), timeout);
+    }
+
     private Action start(ChangeMode mode) {
         TopicPatterns includes = includes(Field.TOPICS);
         TopicPatterns excludes = input.patterns(Field.EXCLUDE);
@@ -173,7 +203,8 @@ record Actions(Invocation call, Input input) {
         if (!input.has(Field.CONSISTENT)) {
             return planned
                     ? preview(DesiredStateVerb.FAILOVER, topics)
-                    : desiredState(DesiredStateVerb.FAILOVER, topics, mode);
+                    : desiredState(
+                            input.has(Field.DRILL) ? DesiredStateVerb.DRILL : DesiredStateVerb.FAILOVER, topics, mode);
         }
         ConsistentPlan plan = new ConsistentPlan(
                         call.mirror(),
@@ -183,7 +214,11 @@ record Actions(Invocation call, Input input) {
                 .with(input.gap());
         return state -> {
             ConsistentRun run = new ConsistentRun(
-                    call, state.get(), plan, planned ? MovePreview.SURVEY_TIMEOUT : mode.timeout(), false);
+                    call,
+                    state.get(),
+                    plan,
+                    planned ? MovePreview.SURVEY_TIMEOUT : mode.timeout(),
+                    input.has(Field.DRILL));
             return mode.dryRun() ? run.preview() : run.carryOut(mode, GIVEN);
         };
     }

@@ -26,6 +26,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Handles the requests of the admin API: Kafka authenticates and authorizes the caller, and the operation then runs as the server's own
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
  */
 public final class AdminApi implements AutoCloseable {
     private static final String ANONYMOUS = "User:ANONYMOUS";
+    private static final Pattern DRY_RUN = Pattern.compile("\"dryRun\"\\s*:\\s*true");
 
     private final Invocation server;
     private final Permissions.Source kafka;
@@ -63,7 +65,10 @@ public final class AdminApi implements AutoCloseable {
     /** Returns whether a request is part of a failover. Does not block. */
     public static boolean isUrgent(ApiRequest request) {
         Route.Target target = Route.at(request.path()).get(request.method());
-        return target != null && target.route().isUrgent();
+        // A dry run keeps its slot while it waits for the coordinator.
+        return target != null
+                && target.route().isUrgent()
+                && !DRY_RUN.matcher(request.body()).find();
     }
 
     /** Returns the response; only a bug is thrown. */
@@ -146,7 +151,7 @@ public final class AdminApi implements AutoCloseable {
         }
 
         ApiResponse limited() {
-            Slots slots = target.route().isUrgent() ? urgentRequests : requests;
+            Slots slots = isUrgent(request) ? urgentRequests : requests;
             if (!slots.take(principal)) {
                 throw slots.exhausted("requests", "principal");
             }

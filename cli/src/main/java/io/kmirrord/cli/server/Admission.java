@@ -34,13 +34,16 @@ record Admission(Input input, String mirror, boolean administrator) {
 
     /** Throws STATE_QUOTA if a change must wait. Every accepted request stores a receipt, even if it changes nothing. */
     void requireQuota(Destination state, long nowMs) {
-        boolean move = EnumSet.of(Route.PROMOTE, Route.SWITCHOVER, Route.FAILBACK, Route.DELETE)
-                .contains(input.route());
+        boolean ends = input.route() == Route.END_DRILL || input.has(Field.STOP);
+        boolean move = ends
+                || EnumSet.of(Route.PROMOTE, Route.SWITCHOVER, Route.FAILBACK, Route.DELETE)
+                        .contains(input.route());
         if ((administrator && move) || state.read(this::restoresService)) {
             return;
         }
         StateQuota quota = state.read(view -> StateQuota.of(view, mirror, nowMs));
-        if (administrator) {
+        // A team can end what it has started with the last of its own share.
+        if (administrator || ends) {
             quota.require();
         } else {
             quota.requireForTeam();

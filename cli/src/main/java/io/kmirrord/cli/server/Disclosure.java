@@ -34,15 +34,15 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
     private static final Set<String> NAMELESS = words(
             "arrived asOf at by certainty code commit consequence desired destination destinationClusterId effect health heldSince"
                     + " host id job kind lastSign nextRetry notSyncedCounts number phase previousState severity since source sourceAwaySince"
-                    + " sourceClusterId state states status topicId trend url verb version wished");
+                    + " sourceClusterId state states status topicId trend url verb verdict version wished");
 
     /** Objects, topic or partition names, and arrays of them. */
     private static final Set<String> NESTED = words(
-            "daemons enforced excludes failure finding findings gaps left limits loss mirrors missingTopics offsetGaps"
-                    + " operations partitions problems recoveryPoint recoverySets rpo rpoBounds scope sets topics total");
+            "daemons differences enforced excludes failure finding findings gaps left limits loss mirrors missingTopics notCompared offsetGaps"
+                    + " operations partitions problems recoveryPoint recoverySets results rpo rpoBounds scope sets topics total");
 
     private static final Set<String> SENTENCES =
-            words("detail includes message note notes problem remedy steps text uncounted whatToDo");
+            words("detail difference includes message note notes problem remedy steps text uncounted whatToDo");
     private static final Set<String> SHOWN_SETTINGS =
             Set.of(SourceSettings.PROFILE, TopicNames.PREFIX, TopicNames.SOURCE_PREFIX);
     private static final Pattern CODE = Pattern.compile("[A-Z][A-Z0-9_]*");

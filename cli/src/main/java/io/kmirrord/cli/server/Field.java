@@ -13,7 +13,7 @@ enum Field {
     EXCLUDE(Kind.LIST, "Topics to leave out, in the format of topics"),
     TIMEOUT(
             Kind.TEXT,
-            "How long each step waits, such as 30s; default 60s, at most 1h. A dry run waits no longer than the default"),
+            "How long each step waits, such as 30s; default 60s (verify: 10m), at most 1h. A dry run waits no longer than the default"),
     DRY_RUN(Kind.FLAG, "Respond with the planned changes, and apply none"),
     YES(Kind.FLAG, "Confirms the operation; required unless dryRun is set"),
     LAST(Kind.NUMBER, "Number of operations; default 20"),
@@ -40,6 +40,9 @@ enum Field {
     ACTIVE(Kind.TEXT, "The named cluster that the applications use"),
     MOVE_LISTENER(Kind.LIST, "Listeners of the source whose clients bootstrap again"),
     MOVE_PRINCIPAL(Kind.LIST, "Principals whose clients bootstrap again"),
+    DRILL(Kind.FLAG, "Record the failover as a drill, which end-drill reverses"),
+    RATE(Kind.NUMBER, "Maximum bytes per second that each daemon reads from the source; for administrators"),
+    STOP(Kind.FLAG, "Cancel the mirror's requested verifications"),
     ABORT(Kind.FLAG, "Reopen the source of an unfinished switchover"),
     FORCE(Kind.FLAG, "With abort, also if the switchover is committed");
 

@@ -175,7 +175,7 @@ record Input(Route route, Map<Field, JsonNode> values) {
 
     /** Returns whether it makes topics writable in an emergency, which no quota may prevent. */
     boolean isFailover() {
-        return route == Route.FAILOVER || route == Route.STOP;
+        return (route == Route.FAILOVER && !has(Field.DRILL)) || route == Route.STOP;
     }
 
     /** Returns whether the result quotes the coordinator, whose texts can name any topic, group or transactional id of both clusters. */
@@ -193,6 +193,8 @@ record Input(Route route, Map<Field, JsonNode> values) {
                             PAUSE,
                             RESUME,
                             RECOVER,
+                            VERIFY,
+                            VERIFY_STATUS,
                             FAILOVER -> false;
                     default -> true;
                 };

@@ -50,7 +50,7 @@ final class OpenApi {
     }
 
     private ObjectNode operation(Route route) {
-        ObjectNode operation = object().put("operationId", route.verb().replace(' ', '-'))
+        ObjectNode operation = object().put("operationId", route.verb().replaceAll("[ -]+", "-"))
                 .put("summary", route == Route.OPERATION ? "Polls an accepted request" : "As mirrorctl " + route.verb())
                 .put("description", "Needs " + route.role.needs + ".");
         ArrayNode parameters = operation.putArray("parameters");

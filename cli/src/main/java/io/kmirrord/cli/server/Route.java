@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
+import io.kmirrord.cli.operation.start.EndDrillRun;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.DescribeReport;
@@ -10,6 +11,7 @@ import io.kmirrord.cli.report.ListReport;
 import io.kmirrord.cli.report.PlanReport;
 import io.kmirrord.cli.report.RecoveryPointReport;
 import io.kmirrord.cli.report.SyncNowReport;
+import io.kmirrord.cli.report.VerifyReport;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -100,6 +102,18 @@ enum Route {
     RESUME("POST", "/{mirror}/resume", Role.OWNER, Field.TOPICS, Field.TIMEOUT, Field.DRY_RUN),
     RECOVER("POST", "/{mirror}/recover", Role.OWNER, Field.TOPICS, Field.TIMEOUT, Field.DRY_RUN),
     SYNC("POST", "/{mirror}/sync", Role.OWNER, Field.TIMEOUT),
+    CHECK("POST", "/{mirror}/check", Role.OWNER, Field.TIMEOUT),
+    VERIFY("POST", "/{mirror}/verify", Role.OWNER, Field.TOPICS, Field.RATE, Field.STOP, Field.TIMEOUT),
+    VERIFY_STATUS("GET", "/{mirror}/verify", Role.READER, Field.TOPICS),
+    END_DRILL(
+            "POST",
+            "/{mirror}/end-drill",
+            Role.OWNER,
+            Field.YES,
+            Field.TOPICS,
+            Field.CONFIRM_CONSUMERS,
+            Field.TIMEOUT,
+            Field.DRY_RUN),
     FAILOVER(
             "POST",
             "/{mirror}/failover",
@@ -109,6 +123,7 @@ enum Route {
             Field.DEGRADED,
             Field.OFFSET_GAP,
             Field.CONSISTENT,
+            Field.DRILL,
             Field.EXCLUDE,
             Field.CONFIRM_LOSS,
             Field.TIMEOUT,
@@ -221,12 +236,17 @@ enum Route {
 
     /** Returns the name of the command. */
     String verb() {
-        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return switch (this) {
+            case END_DRILL -> EndDrillRun.VERB;
+            case VERIFY_STATUS -> "verify --status";
+            default -> name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        };
     }
 
     /** Returns whether it works, like its command, while other partitions of the state topic have no leader. */
     boolean worksInOutage() {
-        return !changes() || EnumSet.of(STOP, FAILOVER, PAUSE, RESUME, RECOVER).contains(this);
+        return (!changes() && this != VERIFY_STATUS)
+                || EnumSet.of(STOP, FAILOVER, PAUSE, RESUME, RECOVER).contains(this);
     }
 
     /** Returns the types that its result can have. */
@@ -239,10 +259,13 @@ enum Route {
             case OPERATION -> List.of(OperationReport.class);
             case PLAN_FAILOVER -> List.of(PlanReport.class, RecoveryPointReport.class);
             case PLAN_PROMOTE -> List.of(PlanReport.class);
+            case CHECK -> List.of(CheckReport.class);
+            case VERIFY -> List.of(VerifyReport.class, ChangeReport.class);
+            case VERIFY_STATUS -> List.of(VerifyReport.class);
             case SYNC -> List.of(SyncNowReport.class);
             case FAILOVER -> List.of(ChangeReport.class, RecoveryPointReport.class);
             case CREATE, PLAN_SWITCHOVER, SWITCHOVER, FAILBACK -> List.of(ChangeReport.class, CheckReport.class);
-            case PLAN_FAILBACK, CONFIG, DELETE, START, STOP, PAUSE, RESUME, RECOVER, PROMOTE ->
+            case PLAN_FAILBACK, CONFIG, DELETE, START, STOP, PAUSE, RESUME, RECOVER, PROMOTE, END_DRILL ->
                 List.of(ChangeReport.class);
         };
     }

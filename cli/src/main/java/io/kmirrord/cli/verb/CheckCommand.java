@@ -2,8 +2,7 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.operation.SourceCheckRequest;
-import io.kmirrord.cli.plan.CheckPlan;
+import io.kmirrord.cli.operation.mirror.MirrorQueries;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -25,10 +24,7 @@ final class CheckCommand extends MirrorVerb {
     int run() {
         var wait = Durations.parse(timeout);
         try (var destination = open(false)) {
-            var plan = destination.readToEnd(view -> CheckPlan.of(view, mirror));
-            boolean unstarted = destination.read(view -> view.topics(mirror).isEmpty());
-            return print(new SourceCheckRequest(invocation(), wait)
-                    .run(destination, plan, context().stamp().operationId(), unstarted));
+            return print(new MirrorQueries(invocation()).check(destination, wait));
         }
     }
 }

@@ -61,6 +61,13 @@ final class AdminApiTest extends ApiFixture {
         403 | partial | POST mirrors/west/pause
         403 | partial | POST mirrors/west/pause {'topics':['salaries']}
         403 | partial | POST mirrors/west/pause {'topics':['absent']}
+        400 | owner | POST mirrors/west/end-drill
+        400 | admin | POST mirrors/west/verify {'rate':1}
+        400 | partial | POST mirrors/west/verify {'stop':true,'topics':['orders']}
+        403 | owner | POST mirrors/west/verify {'rate':1000000000}
+        403 | owner | POST mirrors/west/end-drill {'yes':true,'confirmConsumers':true}
+        403 | partial | POST mirrors/west/end-drill {'yes':true}
+        403 | partial | POST mirrors/west/check
         404 | owner | POST mirrors/merger/pause
         """)
     void aRejectedRequestWritesNothing(int status, String user, String request) {
@@ -82,6 +89,7 @@ final class AdminApiTest extends ApiFixture {
                 "GET mirrors/west",
                 "GET mirrors/west/lag",
                 "GET mirrors/west/history",
+                "GET mirrors/west/verify",
                 "GET mirrors/west/plans/failover",
                 "GET mirrors/west/plans/promote",
                 "POST mirrors/west/failover {'yes':true,'topics':['orders'],'timeout':'1s'}"
@@ -292,5 +300,27 @@ final class AdminApiTest extends ApiFixture {
                 .singleElement()
                 .asString()
                 .contains("User:broad", "prefix");
+    }
+
+    @Test
+    void aTeamCannotTurnARealFailoverIntoADrill() {
+        run("owner", "POST mirrors/west/failover {'yes':true,'topics':['orders'],'timeout':'1s'}", "real");
+        run("owner", "POST mirrors/west/failover {'yes':true,'drill':true,'timeout':'1s'}", "drill");
+
+        assertThat(cluster.state.view().drilled("west")).containsExactly("salaries");
+        assertThat(run("owner", "POST mirrors/west/end-drill {'yes':true,'topics':['orders']}", "end")
+                        .text())
+                .contains("KM2033");
+    }
+
+    @Test
+    void aTeamStartsAndCancelsAVerification() {
+        assertThat(run("owner", "POST mirrors/west/verify {'timeout':'1ms'}", "start")
+                        .text())
+                .contains("UNDER_WAY", "notCompared", "salaries");
+        assertThat(run("owner", "POST mirrors/west/verify {'stop':true}", "stop")
+                        .text())
+                .contains("SUCCEEDED", "cancelled");
+        assertThat(cluster.state.view().openRequests("west", nowMs)).isEmpty();
     }
 }

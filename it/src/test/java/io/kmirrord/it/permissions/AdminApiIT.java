@@ -82,6 +82,10 @@ final class AdminApiIT {
         401 404 403 200 200 POST mirrors/team-red/resume {DRY}
         401 404 403 200 200 POST mirrors/team-red/recover {DRY}
         401 404 403 202 202 POST mirrors/team-red/sync
+        401 404 403 202 202 POST mirrors/team-red/check
+        401 404 403 202 202 POST mirrors/team-red/verify
+        401 404 200 200 200 GET mirrors/team-red/verify
+        401 404 403 409 409 POST mirrors/team-red/end-drill {'yes':true,DRY}
         401 404 403 200 200 POST mirrors/team-red/failover {'yes':true,DRY}
         401 404 403 200 200 POST mirrors/team-red/promote {'yes':true,DRY}
         401 403 403 403 200 POST mirrors/team-red/switchover {'yes':true,DRY}

@@ -123,6 +123,24 @@ final class ApiServersIT {
     }
 
     @Test
+    @Order(2)
+    void aTeamChecksDrillsAndVerifies() {
+        assertThat(one.succeed(SHOP, "POST mirrors/shop/check")
+                        .at("/results/0/ok")
+                        .asBoolean())
+                .isTrue();
+        one.succeed(SHOP, "POST mirrors/shop/failover {'yes':true,'drill':true}");
+        Records.write(east.cluster(), "orders-shop", 1, 3);
+
+        two.succeed(SHOP, "POST mirrors/shop/end-drill {'yes':true,'timeout':'3m'}");
+
+        assertThat(Committed.read(east.cluster(), "orders-shop")).hasSize(10);
+        assertThat(one.succeed(SHOP, "POST mirrors/shop/verify").path("verdict").asText())
+                .isEqualTo("EQUAL");
+        assertThat(two.send(SHOP, "GET mirrors/shop/verify").text()).contains("EQUAL");
+    }
+
+    @Test
     @Order(3)
     void thousandsOfUnknownNamesAreAnErrorOfTheRequest() {
         for (int count : List.of(1_000, 12_000)) {

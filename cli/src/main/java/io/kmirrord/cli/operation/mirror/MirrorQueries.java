@@ -5,6 +5,9 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.operation.SourceCheckRequest;
+import io.kmirrord.cli.plan.CheckPlan;
+import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.DescribeReport;
 import io.kmirrord.cli.report.LagReport;
 import io.kmirrord.cli.report.ListReport;
@@ -12,6 +15,7 @@ import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.cli.report.RpoLimitsReport;
 import io.kmirrord.cli.report.SwitchoverReport;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,5 +45,13 @@ public record MirrorQueries(Invocation call) {
                         destination, Optional.of(call.mirror()), patterns, call.heartbeats(destination))
                 .get(0);
         return LagReport.of(report, call.clock().millis());
+    }
+
+    /** Has every daemon test the source, and before the mirror's first start also the destination. */
+    public CheckReport check(Destination destination, Duration timeout) {
+        CheckPlan plan = destination.readToEnd(view -> CheckPlan.of(view, call.mirror()));
+        boolean unstarted = destination.read(view -> view.topics(call.mirror()).isEmpty());
+        return new SourceCheckRequest(call, timeout)
+                .run(destination, plan, call.stamp().operationId(), unstarted);
     }
 }

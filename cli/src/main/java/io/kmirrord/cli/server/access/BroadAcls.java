@@ -20,7 +20,7 @@ public final class BroadAcls {
     private static final String BESIDE_MIRRORS = "__mirror_ac";
 
     private static final String REMEDY = "Narrow it, or deny ALTER on the topic prefix " + Permissions.resource("")
-            + " to principals that own no mirror; see docs/admin-api.md";
+            + " to principals that own no mirror; see docs/operate/admin-api.md";
     private static final int MAX_REMEMBERED = 10_000;
 
     private final Set<String> checked = ConcurrentHashMap.newKeySet();

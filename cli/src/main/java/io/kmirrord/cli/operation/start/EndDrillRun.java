@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.start;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.operation.Change;
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.plan.EndDrillPlan;
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.plan.Plan;
+import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.StartRequestPlan;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Removes the test records of a drill and resumes mirroring. For one thread; blocks. */
+public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patterns, boolean confirmConsumers) {
+    public static final String VERB = "end-drill";
+
+    /** The operator confirmed the truncation of all test records by declaring the drill. */
+    private static final long ALL_RECORDS = 1L << 60;
+
+    /** Ends the drill, or previews that in a dry run. Fails as {@link EndDrillPlan#of} and a start do. */
+    public ChangeReport carryOut(Destination destination, Consent consent) {
+        EndDrillPlan plan = destination.readToEnd(view -> EndDrillPlan.of(view, call.mirror(), patterns));
+        if (mode.dryRun()) {
+            return preview(destination, plan);
+        }
+        if (consent.isOpen() && !plan.stopped().isEmpty()) {
+            ChangeReport preview = preview(destination, plan);
+            consent.require(
+                    call,
+                    VERB,
+                    Stream.concat(preview.steps().stream(), preview.notes().stream())
+                            .toList());
+        }
+        return end(destination, plan);
+    }
+
+    private StartRun newRun(Destination destination) {
+        return new StartRun(new Change(call, mode, VERB, call.mirror(), call.stamp()), destination);
+    }
+
+    private StartRequestPlan start(StartRun run, EndDrillPlan plan) {
+        return new StartRequestPlan(
+                call.mirror(),
+                Patterns.parse(plan.stopped()),
+                Patterns.parse(List.of()),
+                false,
+                false,
+                ALL_RECORDS,
+                DaemonRequest.StartRequest.EARLIEST,
+                run.expiresMs(),
+                false,
+                confirmConsumers);
+    }
+
+    private ChangeReport preview(Destination destination, EndDrillPlan plan) {
+        ChangeReport report = new ChangeReport(
+                VERB,
+                call.mirror(),
+                ChangeReport.Phase.DRY_RUN,
+                plan.finish(call.stamp()).steps(),
+                List.of(),
+                List.of(),
+                Map.of());
+        if (plan.stopped().isEmpty()) {
+            return report;
+        }
+        StartRun run = newRun(destination);
+        ChangeReport start = StartRun.withoutEmptyDetails(run.preview(start(run, plan)));
+        Map<String, String> details = new TreeMap<>(start.details());
+        details.remove(DaemonRequest.StartPreview.TAKEN_OVER);
+        return report.with(start.notes(), details);
+    }
+
+    private ChangeReport end(Destination destination, EndDrillPlan plan) {
+        StartRun run = newRun(destination);
+        Runnable finish = () -> {
+            run.restore(plan.restore());
+            Stamp stamp = call.stamp();
+            new Change(call, mode, VERB, call.mirror(), stamp).settle(destination, view -> plan.finish(stamp));
+        };
+        if (!plan.stopped().isEmpty()) {
+            return run.start(start(run, plan), plan.started(), finish);
+        }
+        finish.run();
+        Plan started = new Plan(List.of(), List.of(), plan.started(), List.of());
+        return run.carried().await(destination, started, run.carried().waiter(destination), Map.of(), List.of());
+    }
+}
