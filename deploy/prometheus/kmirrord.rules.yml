@@ -350,6 +350,15 @@ groups:
             {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}: {{ $labels.file }}
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcertificateexpires
 
+      - alert: KmirrordDiskLow
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="DISK_LOW"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Log directories in which disk.floor.bytes stops the replication of mirror {{ $labels.mirror }}: {{ $value }}"
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrorddisklow
+
       # Needs node_exporter on the hosts of the daemons; quiet without it. The storage bridge appends no more with 5 % left, or 10 GiB.
       - alert: KmirrordDiskFillsUp
         expr: >-

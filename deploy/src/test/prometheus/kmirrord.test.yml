@@ -701,6 +701,21 @@ tests:
                 has expired: /etc/kmirrord/secrets/west.pem
               runbook_url: *runbook
 
+  - name: KmirrordDiskLow
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="DISK_LOW",reason="DISK_LOW",mirror="west",instance="e1:9464"}'
+        values: '0 0 1x20'
+    promql_expr_test:
+      - eval_time: 2m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 3m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordDiskLow",alertstate="firing",mirror="west",severity="critical"}'
+            value: 1
+
   - name: KmirrordDiskFillsUp
     interval: 1m
     input_series:

@@ -15,6 +15,7 @@ import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
 import io.kmirrord.daemon.coordinator.heartbeat.HoldWatch;
 import io.kmirrord.daemon.coordinator.job.AdminDestination;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
+import io.kmirrord.daemon.coordinator.watch.DiskWatch;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot;
 import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.partition.GroupSettling;
@@ -86,6 +87,7 @@ final class Coordination implements AutoCloseable {
     private final StateWriter probes;
     private final ControllerCalls controller;
     private final MirrorCoordinator mirrors;
+    private final DiskWatch disks;
     private final Admin admin;
     private final ProducerIdDrain drain;
     private final ClusterConfigs configs;
@@ -120,43 +122,55 @@ final class Coordination implements AutoCloseable {
         ClusterGroups shares = new AdminGroups(GroupType.SHARE, shared);
         Function<String, GroupCommits> commits =
                 mirror -> new ProducerCommits(config.destination().client(), admin, idOfGroups(stateTopic, mirror));
+        CoordinatorParts parts = new CoordinatorParts(
+                node,
+                topic,
+                writer,
+                probes,
+                controller,
+                sources,
+                new AdminDestination(admin, drain),
+                groups,
+                shares,
+                configs,
+                new AdminAccounts(shared),
+                new AdminAcls(shared),
+                (type, mirror) -> type == GroupType.SHARE ? new ShareCommits(admin) : commits.apply(mirror),
+                stateTopic,
+                config.destination().progressTopic(),
+                hello.nodeId(),
+                new CoordinatorParts.Timing(
+                        config.runtime().discoveryInterval(), CoordinatorParts.Timing.DEFAULT.watch()),
+                config.runtime().backoff(),
+                System::currentTimeMillis,
+                System::nanoTime);
         mirrors = new MirrorCoordinator(
-                new CoordinatorParts(
-                        node,
-                        topic,
-                        writer,
-                        probes,
-                        controller,
-                        sources,
-                        new AdminDestination(admin, drain),
-                        groups,
-                        shares,
-                        configs,
-                        new AdminAccounts(shared),
-                        new AdminAcls(shared),
-                        (type, mirror) -> type == GroupType.SHARE ? new ShareCommits(admin) : commits.apply(mirror),
-                        stateTopic,
-                        config.destination().progressTopic(),
-                        hello.nodeId(),
-                        new CoordinatorParts.Timing(
-                                config.runtime().discoveryInterval(), CoordinatorParts.Timing.DEFAULT.watch()),
-                        config.runtime().backoff(),
-                        System::currentTimeMillis,
-                        System::nanoTime),
+                parts,
                 config.cleanup(),
                 () -> new Clients(sourceClients, network, config.destination().state(), admin));
         mirrors.start();
+        disks = new DiskWatch(
+                parts,
+                admin,
+                config.destination().client(),
+                () -> mirrors.coordinated().keySet());
         forgotten = new ForgottenFences(node, bridge, topic);
         forgotten.start();
         holds = new HoldWatch(node, bridge, topic, System::currentTimeMillis);
         holds.start();
+        startHeartbeats(config, bridge, parts, addresses);
+        settling = settling(groups, shares, commits);
+    }
+
+    private void startHeartbeats(
+            DaemonConfig config, BridgeClient bridge, CoordinatorParts parts, AllowedAddresses addresses) {
         new HeartbeatWriter(
-                        node,
+                        parts.queue(),
                         bridge,
                         topic,
                         heartbeats,
-                        writer,
-                        new HeartbeatWriter.Self(hello.nodeId(), host(), Version.BUILD.text(), addresses),
+                        parts.writer(),
+                        new HeartbeatWriter.Self(parts.nodeId(), host(), Version.BUILD.text(), addresses),
                         mirrors::coordinated,
                         forgotten::topics,
                         holds::topics,
@@ -165,7 +179,6 @@ final class Coordination implements AutoCloseable {
                         config.runtime().heartbeatInterval(),
                         System::currentTimeMillis)
                 .start();
-        settling = settling(groups, shares, commits);
     }
 
     private GroupSettling settling(ClusterGroups groups, ClusterGroups shares, Function<String, GroupCommits> commits) {
@@ -302,6 +315,7 @@ final class Coordination implements AutoCloseable {
     @Override
     public void close() {
         mirrors.close();
+        disks.close();
         heartbeats.close();
         probes.close();
         drain.close();

@@ -17,6 +17,9 @@ public enum FindingCode {
     PARTITION_FAILED(Health.CRITICAL, "run `mirrorctl describe %s --failed`"),
     TOPIC_MISSING(Health.CRITICAL, "follow the advice of `mirrorctl describe %s` for each topic, or exclude it"),
     REPLICA_DIFFERS(Health.CRITICAL, "run `mirrorctl verify %s`"),
+    DISK_LOW(
+            Health.CRITICAL,
+            "free or add disk space, or reassign the replicas; replication then resumes automatically"),
     UNDER_MIN_ISR(Health.CRITICAL, "start brokers until min.insync.replicas is met; do not lower it"),
     BRIDGE_NOT_LINKED(
             Health.CRITICAL,

@@ -15,12 +15,17 @@ import java.util.stream.Stream;
 
 /** Collects the reports from which a mirror's findings are derived. Pure; to be called on the view's thread. */
 public final class MirrorReports {
+    /** Subject of the reports about log directories that have reached their floor. */
+    public static final String DISKS = "disks";
+
     private static final String DRILL = "drill";
 
-    /** Subjects that report an unfinished operation or an RPO limit, and no item that a sync skipped. */
+    /** Subjects that report an unfinished operation, an RPO limit or a disk, and no item that a sync skipped. */
     static final Map<String, FindingCode> OPERATIONS = Map.of(
             UnfinishedSwitchover.SUBJECT,
             FindingCode.SWITCHOVER_UNFINISHED,
+            DISKS,
+            FindingCode.DISK_LOW,
             DRILL,
             FindingCode.DRILL_RUNNING,
             RpoEvidence.EXCEEDED,

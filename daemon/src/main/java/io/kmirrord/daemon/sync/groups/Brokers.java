@@ -7,7 +7,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /** Connections to the destination's brokers, for requests that Kafka's public clients cannot pipeline. Confined to one thread. */
-interface Brokers extends AutoCloseable {
+public interface Brokers extends AutoCloseable {
     /** A request and the broker that it is for. */
     record Call(Node broker, AbstractRequest.Builder<?> request) {}
 

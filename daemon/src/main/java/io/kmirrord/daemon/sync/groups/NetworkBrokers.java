@@ -28,7 +28,7 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 
 /** Connects with Kafka's own network client, so that the daemon's security settings apply. Confined to one thread. */
-final class NetworkBrokers implements Brokers {
+public final class NetworkBrokers implements Brokers {
     private static final int IN_FLIGHT = 8;
     private static final int REQUEST_TIMEOUT_MS = 10_000;
     private static final long POLL_MS = 50;
@@ -43,7 +43,7 @@ final class NetworkBrokers implements Brokers {
     private int next;
 
     /** @param known the live brokers; not empty */
-    NetworkBrokers(Map<String, Object> settings, String clientId, Collection<Node> known) {
+    public NetworkBrokers(Map<String, Object> settings, String clientId, Collection<Node> known) {
         this.known = List.copyOf(known);
         client = AnswerLimit.of(ClientUtils.createNetworkClient(
                 new AdminClientConfig(settings),

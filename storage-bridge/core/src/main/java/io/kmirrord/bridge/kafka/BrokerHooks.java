@@ -3,8 +3,10 @@ package io.kmirrord.bridge.kafka;
 
 import io.kmirrord.bridge.kafka.HookTarget.ProduceSplit;
 import io.kmirrord.bridge.kafka.rpo.RpoLeaders;
+import io.kmirrord.bridge.wire.LowDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -16,11 +18,13 @@ import kafka.server.KafkaApis;
 import kafka.server.ReplicaManager;
 import kafka.server.SharedServer;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -56,6 +60,7 @@ public final class BrokerHooks implements HookTarget {
     private final StaleLogs staleLogs;
     private final RejectedBatches rejected;
     private final Refusals refusals;
+    private final FollowerDisks disks;
     private final Gate gate;
     private final ProduceHook produce;
     private final MovedClients moved;
@@ -79,6 +84,7 @@ public final class BrokerHooks implements HookTarget {
         this.produce = new ProduceHook(
                 node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()), rejected);
         this.moved = new MovedClients(node.fences(), node.line().clients(), node::movable);
+        this.disks = new FollowerDisks(node);
         this.commits = new MovedCommits(node.fences());
     }
 
@@ -163,6 +169,7 @@ public final class BrokerHooks implements HookTarget {
         resets.forgotten().expire();
         rejected.expire();
         node.suspendedCleaning().expire();
+        disks.expire();
         TopicsDelta topics = ((MetadataDelta) delta).topicsDelta();
         if (topics != null && !topics.deletedTopicIds().isEmpty()) {
             Predicate<String> exists = name -> ((MetadataImage) image).topics().getTopic(name) != null;
@@ -255,6 +262,30 @@ public final class BrokerHooks implements HookTarget {
         return reason == LogStartOffsetIncrementReason.ClientRecordDeletion
                 ? gate.refuseDelete((UnifiedLog) log)
                 : null;
+    }
+
+    @Override
+    public @Nullable Object beforeFollowerAppend(Object partition, Object records) {
+        return disks.reserve((Partition) partition, records);
+    }
+
+    @Override
+    public void afterFollowerAppend(long reservedBytes) {
+        node.disks().release(reservedBytes);
+    }
+
+    @Override
+    public boolean pausesFetch(Object topicPartition) {
+        return disks.pauses((TopicPartition) topicPartition);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the types that describeLogDirs declares
+    public void logDirsDescribed(Object replicaManager, Object partitions, Object results) {
+        if (((scala.collection.Set<TopicPartition>) partitions).contains(new TopicPartition(LowDisk.TOPIC, 0))) {
+            ((List<DescribeLogDirsResult>) results)
+                    .forEach(dir -> disks.describe((ReplicaManager) replicaManager, dir));
+        }
     }
 
     @Override

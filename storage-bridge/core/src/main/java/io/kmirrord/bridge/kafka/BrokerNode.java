@@ -22,6 +22,7 @@ public final class BrokerNode implements HelloState {
     private final BrokerLine line;
     private final FenceView fences = new FenceView();
     private final TransactionHook transactions = new TransactionHook(fences);
+    private final DiskSpace disks = new DiskSpace();
     private final Uploads uploads = new Uploads();
     private final SuspendedCleaning suspendedCleaning = new SuspendedCleaning();
     private final List<ImageListener> imageListeners = new CopyOnWriteArrayList<>();
@@ -58,6 +59,10 @@ public final class BrokerNode implements HelloState {
     public boolean canMove(String listener) {
         return movable.allows(listener)
                 && !MovedClients.ownListeners(sharedServer().brokerConfig()).contains(listener);
+    }
+
+    public DiskSpace disks() {
+        return disks;
     }
 
     public Uploads uploads() {

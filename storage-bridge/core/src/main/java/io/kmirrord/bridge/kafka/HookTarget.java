@@ -116,6 +116,32 @@ public interface HookTarget {
      */
     default void followerMade(Object partition, boolean newLeaderEpoch) {}
 
+    /**
+     * Before a replica appends batches that already have offsets; on a fetcher thread, or the bridge's own on a leader.
+     *
+     * @param records the MemoryRecords
+     * @return null to append; a Long to append and then pass to {@link #afterFollowerAppend}; else the Option to return instead
+     */
+    default @Nullable Object beforeFollowerAppend(Object partition, Object records) {
+        return null;
+    }
+
+    /** After that append, also if it failed. */
+    default void afterFollowerAppend(long reservedBytes) {}
+
+    /** Returns true if a follower must leave a TopicPartition out of its next fetch. */
+    default boolean pausesFetch(Object topicPartition) {
+        return false;
+    }
+
+    /**
+     * Before the broker responds to an authorized DescribeLogDirs request.
+     *
+     * @param partitions scala Set of the requested TopicPartitions
+     * @param results List of DescribeLogDirsResult
+     */
+    default void logDirsDescribed(Object replicaManager, Object partitions, Object results) {}
+
     /** After a replica moved to another log dir took the place of the old one. */
     default void logSwapped(Object partition) {}
 

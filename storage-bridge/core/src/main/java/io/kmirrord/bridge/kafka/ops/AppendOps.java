@@ -121,9 +121,11 @@ final class AppendOps {
         checkPosition(replica, log, request.expectedEndOffset(), scan);
         checkEpochs(replica, log, leaderEpoch, scan);
         checkSize(replica, log, scan);
-        disks.check(log.parentDir());
         backlog.check(replica, log);
-        write(replica, log, request.records().duplicate(), leaderEpoch);
+        disks.admit(
+                log.parentDir(),
+                scan.bytes(),
+                () -> write(replica, log, request.records().duplicate(), leaderEpoch));
         replica.maybeIncrementHighWatermark(log);
         return new Response.Appended(log.logEndOffset(), log.highWatermark(), log.lastStableOffset());
     }

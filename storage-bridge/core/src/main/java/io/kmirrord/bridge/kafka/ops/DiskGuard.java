@@ -1,59 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
+import io.kmirrord.bridge.kafka.DiskSpace;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
-import java.io.File;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps mirroring from filling a log dir, which would take the dir offline or the broker down (hazards.md#full-disk).
+ * Keeps a leader's appends from filling its log dir, which would take the dir offline or the broker down (hazards.md#full-disk).
  * Thread-safe.
  */
-final class DiskGuard {
-    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-    private final OperationSettings settings;
-    private final Map<String, Space> spaces = new ConcurrentHashMap<>();
-
-    private record Space(long usableBytes, long totalBytes, long seenAtNanos) {}
-
-    DiskGuard(OperationSettings settings) {
-        this.settings = settings;
+record DiskGuard(DiskSpace space) {
+    interface Write {
+        void run() throws BridgeException;
     }
 
     /**
-     * Refuses if a log dir is below its floor.
+     * Runs a write of this many bytes, if the log dir has room for it.
      *
-     * @throws BridgeException {@link ErrorCode#DISK_LOW}
+     * @throws BridgeException {@link ErrorCode#DISK_LOW}, or the write's
      */
-    void check(String logDir) throws BridgeException {
-        Space space = space(logDir, System.nanoTime());
-        long floor = settings.floorOf(space.totalBytes());
-        if (space.usableBytes() < floor) {
+    void admit(String logDir, long bytes, Write write) throws BridgeException {
+        if (!space.reserve(logDir, bytes, DiskSpace.Level.LEADER)) {
+            DiskSpace.Volume volume = space.volume(logDir);
             throw new BridgeException(
                     ErrorCode.DISK_LOW,
-                    space.usableBytes(),
-                    "log directory " + logDir + " has " + space.usableBytes() + " bytes free; accepted: at least "
-                            + floor + " (" + OperationSettings.DISK_FLOOR_BYTES
-                            + "). "
-                            + (floor < space.totalBytes()
+                    volume.usableBytes(),
+                    "log directory " + logDir + " has " + volume.usableBytes() + " bytes free; accepted: at least "
+                            + volume.floorBytes() + " (" + OperationSettings.DISK_FLOOR_BYTES
+                            + ") plus 10% and 1 MiB after the append. "
+                            + (volume.floorBytes() < volume.totalBytes()
                                     ? "Free disk space to resume appends"
-                                    : "The volume has only " + space.totalBytes()
+                                    : "The volume has only " + volume.totalBytes()
                                             + " bytes: set a lower value, such as 10%, and restart the broker"));
         }
-    }
-
-    private Space space(String logDir, long nowNanos) {
-        Space known = spaces.get(logDir);
-        if (known != null && nowNanos - known.seenAtNanos() < FRESH_NANOS) {
-            return known;
+        try {
+            write.run();
+        } finally {
+            space.release(bytes);
         }
-        File dir = new File(logDir);
-        Space fresh = new Space(dir.getUsableSpace(), dir.getTotalSpace(), nowNanos);
-        spaces.put(logDir, fresh);
-        return fresh;
     }
 }

@@ -40,6 +40,7 @@ public final class KafkaOperations implements BridgeOperations {
         this.node = node;
         this.settings = settings;
         node.limitMoves(settings.moves());
+        node.disks().floor(settings::floorOf);
         this.replicas = new Replicas(node, settings.topics());
         this.watches = new WatchHub(node, replicas);
         node.addImageListener((delta, next) -> image = next);
@@ -64,7 +65,11 @@ public final class KafkaOperations implements BridgeOperations {
         Map<Class<? extends Request>, Handler<Request>> map = new HashMap<>();
         CleanerGuard cleaner = new CleanerGuard(node);
         AppendOps appends = new AppendOps(
-                node, replicas, new DiskGuard(settings), new UploadBacklog(settings), new SecureRandom().nextLong());
+                node,
+                replicas,
+                new DiskGuard(node.disks()),
+                new UploadBacklog(settings),
+                new SecureRandom().nextLong());
         AbsentReplicas absent = new AbsentReplicas(controllers);
         TruncationChecks checks = new TruncationChecks(node, () -> image, new ReplicaCheck(node, replicas, cleaner));
         truncationChecks = checks;

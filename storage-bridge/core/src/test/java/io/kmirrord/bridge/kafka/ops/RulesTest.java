@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.kmirrord.bridge.kafka.DiskSpace;
 import io.kmirrord.bridge.kafka.MovableClients;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -141,7 +142,19 @@ final class RulesTest {
 
     @Test
     void aFloorAboveTheSizeOfTheVolumeIsNotBlamedOnItsContents() {
-        DiskGuard guard = new DiskGuard(OperationSettings.of(Map.of("disk.floor.bytes", "" + Long.MAX_VALUE)));
-        assertThatThrownBy(() -> guard.check(".")).hasMessageContaining("set a lower value, such as 10%");
+        DiskSpace space = new DiskSpace();
+        space.floor(OperationSettings.of(Map.of("disk.floor.bytes", "" + Long.MAX_VALUE))::floorOf);
+        assertThatThrownBy(() -> new DiskGuard(space).admit(".", 1, () -> {}))
+                .hasMessageContaining("set a lower value, such as 10%");
+    }
+
+    @Test
+    void concurrentAppendsShareTheFreeSpaceAndAFailedOneReturnsIt() {
+        DiskSpace space = new DiskSpace();
+        DiskGuard guard = new DiskGuard(space);
+        long most = space.volume(".").usableBytes() / 3 * 2;
+        assertThatThrownBy(() -> guard.admit(".", most, () -> guard.admit(".", most, () -> {})))
+                .hasMessageContaining("Free disk space");
+        assertThat(space.reserve(".", most, DiskSpace.Level.FOLLOWER)).isTrue();
     }
 }
