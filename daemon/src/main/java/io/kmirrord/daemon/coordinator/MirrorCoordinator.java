@@ -10,6 +10,7 @@ import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatProbes;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.requests.OldRequests;
 import io.kmirrord.daemon.coordinator.topics.StartCheck;
+import io.kmirrord.daemon.coordinator.watch.ReplicaOrders;
 import io.kmirrord.daemon.coordinator.watch.Watchdog;
 import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.daemon.source.SourceAdmin;
@@ -56,6 +57,7 @@ public final class MirrorCoordinator implements AutoCloseable {
     private final Supplier<Clients> clients;
     private final HeartbeatMonitor heartbeats;
     private final HeartbeatProbes probes;
+    private final ReplicaOrders replicaOrders;
     private final Watchdog watchdog;
     private final StateCleanup cleanup;
     private final TaskThread cleanupThread = new TaskThread("kmirrord-cleanup", "state topic");
@@ -73,7 +75,8 @@ public final class MirrorCoordinator implements AutoCloseable {
         this.clients = clients;
         this.heartbeats = new HeartbeatMonitor(parts.nodeId());
         this.probes = new HeartbeatProbes(parts.queue(), parts.probes());
-        this.watchdog = new Watchdog(parts, heartbeats);
+        this.replicaOrders = new ReplicaOrders(parts, heartbeats);
+        this.watchdog = new Watchdog(parts, heartbeats, replicaOrders);
         this.cleanup = new StateCleanup(parts, cleanup, this::coordinates);
     }
 
@@ -244,6 +247,7 @@ public final class MirrorCoordinator implements AutoCloseable {
     private void watch() {
         if (healthy) {
             watchdog.check(Set.copyOf(leases.keySet()), this::report);
+            replicaOrders.check(led);
             probes.write(heartbeats.doubted(parts.nanos().getAsLong()));
         }
         parts.queue().schedule(this::watch, watchdog.pause());

@@ -114,6 +114,7 @@ public final class StateExport {
     private static boolean isKept(StateRecord record) {
         return !(record.key() instanceof RecordKey.Magic)
                 && !(record.key() instanceof RecordKey.Heartbeat)
+                && !(record.key() instanceof RecordKey.ReplicaOrder)
                 && !(record.key() instanceof RecordKey.RpoReport);
     }
 

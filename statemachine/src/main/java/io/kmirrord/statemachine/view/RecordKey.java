@@ -116,6 +116,9 @@ public sealed interface RecordKey {
     /** The RPO limits that a node's daemon sees at risk, as part of their source or of their destination. */
     record RpoReport(int nodeId, boolean onSource) implements RecordKey {}
 
+    /** The replica order to restore; written by the daemon that changes it. It belongs to no mirror, and so outlasts a deleted one. */
+    record ReplicaOrder(UUID topicId, int partition) implements RecordKey {}
+
     /** Heartbeat of the daemon beside a node; its own writer. */
     record Heartbeat(int nodeId) implements RecordKey {}
 }

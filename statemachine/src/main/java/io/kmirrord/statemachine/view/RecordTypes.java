@@ -30,6 +30,7 @@ final class RecordTypes {
             entry(RecordKey.RpoPolicy.class, RpoPolicy.class),
             entry(RecordKey.RpoProof.class, RpoProof.class),
             entry(RecordKey.RpoReport.class, RpoReport.class),
+            entry(RecordKey.ReplicaOrder.class, ReplicaOrder.class),
             entry(RecordKey.Heartbeat.class, RecordValue.Heartbeat.class));
 
     private RecordTypes() {}

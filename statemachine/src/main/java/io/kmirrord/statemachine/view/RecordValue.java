@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface RecordValue
         permits DaemonRequest,
                 RpoValue,
+                ReplicaOrder,
                 RecordValue.Dated,
                 RecordValue.Revised,
                 RecordValue.Magic,

@@ -314,6 +314,11 @@ public final class StateView {
         return ofMirror(mirror, RecordKey.Operation.class, RecordValue.Operation.class);
     }
 
+    /** Returns the replica orders that are still to be restored. */
+    public Map<RecordKey.ReplicaOrder, ReplicaOrder> replicaOrders() {
+        return others(RecordKey.ReplicaOrder.class, ReplicaOrder.class, (key, order) -> true);
+    }
+
     /** Returns the heartbeats, by node id. */
     public Map<Integer, RecordValue.Heartbeat> heartbeats() {
         Map<Integer, RecordValue.Heartbeat> heartbeats = new TreeMap<>();

@@ -31,6 +31,7 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.ReplicaOrder;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.RpoProof;
@@ -288,6 +289,9 @@ final class StateCodecTest {
                         new RecordKey.Drill("west", "orders"), new RecordValue.Drill(17, List.of("orders.*"), 4_000)),
                 new StateRecord(
                         new RecordKey.RpoLimit("west", "orders"), new RpoLimit(new UUID(1, 2), 17, 5, 60_000, 0, true)),
+                new StateRecord(
+                        new RecordKey.ReplicaOrder(new UUID(1, 2), 3),
+                        new ReplicaOrder("orders", List.of(1, 2, 3), List.of(2, 1, 3), List.of(3, 2, 1), 4_000)),
                 new StateRecord(
                         new RecordKey.RpoReport(2, true),
                         new RpoReport(List.of(new RpoReport.Alarm("west", "orders", true)))),

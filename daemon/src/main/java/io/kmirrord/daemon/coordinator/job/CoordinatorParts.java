@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * Collaborators of a {@code MirrorCoordinator}. Immutable.
  *
  * @param writer the one writer of this daemon
- * @param probes writer of {@code HeartbeatProbes} alone
+ * @param probes writer of {@code HeartbeatProbes} and {@code ReplicaOrders}, whose writes time out
  * @param groups of the destination
  * @param shares share groups of the destination
  * @param configs of topics of the destination

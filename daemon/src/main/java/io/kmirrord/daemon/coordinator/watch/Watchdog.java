@@ -6,7 +6,6 @@ import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.shard.CpuShare;
-import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,6 +31,7 @@ public final class Watchdog {
 
     private final CoordinatorParts parts;
     private final HeartbeatMonitor heartbeats;
+    private final ReplicaOrders replicaOrders;
     private final GracePeriods gracePeriods = new GracePeriods();
     private final LeaderMoves moves = new LeaderMoves();
     /** Stopped topics that are not described again, since nothing becomes of them any more. */
@@ -43,9 +43,10 @@ public final class Watchdog {
     private String problem = "";
     private final CpuShare share = new CpuShare();
 
-    public Watchdog(CoordinatorParts parts, HeartbeatMonitor heartbeats) {
+    public Watchdog(CoordinatorParts parts, HeartbeatMonitor heartbeats, ReplicaOrders replicaOrders) {
         this.parts = parts;
         this.heartbeats = heartbeats;
+        this.replicaOrders = replicaOrders;
     }
 
     public List<Unowned> unowned() {
@@ -122,7 +123,7 @@ public final class Watchdog {
                         topic.partitions().get(one.partition())));
             }
         }
-        move(moves.next(candidates, node -> heartbeats.of(node, now).live(), now));
+        move(moves.next(candidates, node -> heartbeats.of(node, now).live(), now), topics);
     }
 
     private static Map<String, Integer> count(WatchFacts facts, Map<String, DestinationAccess.Topic> topics) {
@@ -156,7 +157,7 @@ public final class Watchdog {
         return mine;
     }
 
-    private void move(Map<TopicPartition, List<Integer>> orders) {
+    private void move(Map<TopicPartition, List<Integer>> orders, Map<String, DestinationAccess.Topic> topics) {
         if (orders.isEmpty()) {
             return;
         }
@@ -164,15 +165,7 @@ public final class Watchdog {
                 "moving leadership of {} to node {}: the current leader has no working daemon",
                 partition,
                 order.get(0)));
-        parts.queue().then(parts.destination().prefer(orders), (done, failure) -> {
-            if (failure != null) {
-                LOG.warn(
-                        "failed to move leadership of {}: {}",
-                        orders.keySet(),
-                        DaemonsPrincipal.named(
-                                DaemonsPrincipal.refusal(failure, "ALTER on the cluster"), parts.writer()));
-            }
-        });
+        replicaOrders.move(orders, topics);
     }
 
     private void log(List<Unowned> now) {
