@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.cluster;
 
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Truncation;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -172,7 +172,7 @@ final class AdminTopics implements TopicLookup {
     }
 
     @Override
-    public Map<Request.Truncation, Obstacle> obstacles(List<Request.Truncation> truncations) {
+    public Map<Truncation, Obstacle> obstacles(List<Truncation> truncations) {
         return TruncationObstacles.read(admin, truncations);
     }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.cluster;
 
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Truncation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ public interface TopicLookup extends AutoCloseable {
     Map<TopicPartition, Long> uploadedEnds(Collection<TopicPartition> partitions);
 
     /** Has the brokers check truncations. One that cannot be checked is {@link Obstacle.Kind#UNKNOWN}. Blocks. */
-    Map<Request.Truncation, Obstacle> obstacles(List<Request.Truncation> truncations);
+    Map<Truncation, Obstacle> obstacles(List<Truncation> truncations);
 
     /**
      * Returns the offsets of partitions. Those whose leader does not respond are left out. Blocks for some seconds at most.

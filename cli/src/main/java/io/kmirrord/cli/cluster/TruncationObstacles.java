@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.cluster;
 
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.Request;
-import io.kmirrord.bridge.wire.TruncationQuery;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Truncation;
+import io.kmirrord.bridge.truncation.TruncationQuery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +20,15 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 final class TruncationObstacles {
     private TruncationObstacles() {}
 
-    static Map<Request.Truncation, Obstacle> read(Admin admin, List<Request.Truncation> truncations) {
-        Map<Request.Truncation, CompletableFuture<Obstacle>> sent = new HashMap<>();
+    static Map<Truncation, Obstacle> read(Admin admin, List<Truncation> truncations) {
+        Map<Truncation, CompletableFuture<Obstacle>> sent = new HashMap<>();
         for (int from = 0; from < truncations.size(); from += TruncationQuery.MAX_PER_REQUEST) {
-            List<Request.Truncation> part =
+            List<Truncation> part =
                     truncations.subList(from, Math.min(truncations.size(), from + TruncationQuery.MAX_PER_REQUEST));
             Map<ConfigResource, KafkaFuture<Config>> results = admin.describeConfigs(
                             part.stream().map(TruncationObstacles::resource).toList())
                     .values();
-            for (Request.Truncation one : part) {
+            for (Truncation one : part) {
                 sent.put(
                         one,
                         Objects.requireNonNull(results.get(resource(one)))
@@ -39,12 +39,12 @@ final class TruncationObstacles {
                                 .toCompletableFuture());
             }
         }
-        Map<Request.Truncation, Obstacle> found = new HashMap<>();
+        Map<Truncation, Obstacle> found = new HashMap<>();
         sent.forEach((truncation, result) -> found.put(truncation, result.join()));
         return found;
     }
 
-    private static ConfigResource resource(Request.Truncation truncation) {
+    private static ConfigResource resource(Truncation truncation) {
         return new ConfigResource(
                 ConfigResource.Type.TOPIC,
                 new TruncationQuery(TruncationQuery.Scope.PARTITION, truncation, -1).toName());

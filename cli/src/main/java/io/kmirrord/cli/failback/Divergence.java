@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.Request;
-import io.kmirrord.bridge.wire.TopicIdPartition;
-import io.kmirrord.bridge.wire.TruncationForecast;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Truncation;
+import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.cli.cluster.LogOffsets;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
@@ -127,19 +126,15 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
     }
 
     /** Returns what prevents the truncations, with the results that {@code check} gets from the returned cluster. */
-    public TruncationForecast forecast(
-            Side returned, Function<List<Request.Truncation>, Map<Request.Truncation, Obstacle>> check) {
-        Map<Request.Truncation, Tail> planned = new HashMap<>();
+    public TruncationForecast forecast(Side returned, Function<List<Truncation>, Map<Truncation, Obstacle>> check) {
+        Map<Truncation, Tail> planned = new HashMap<>();
         for (Tail tail : tails) {
             UUID topicId = Objects.requireNonNull(
                             returned.existing().get(tail.partition().topic()))
                     .topicId();
-            planned.put(
-                    new Request.Truncation(
-                            new TopicIdPartition(topicId, tail.partition().partition()), tail.first()),
-                    tail);
+            planned.put(new Truncation(topicId, tail.partition().partition(), tail.first()), tail);
         }
-        Map<Request.Truncation, Obstacle> checked = check.apply(List.copyOf(planned.keySet()));
+        Map<Truncation, Obstacle> checked = check.apply(List.copyOf(planned.keySet()));
         Map<String, Obstacle> found = new HashMap<>();
         planned.forEach((truncation, tail) -> found.put(
                 tail.partition().toString(),

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Truncation;
 import io.kmirrord.cli.Mirrorctl;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.DestinationTopic;
@@ -237,7 +237,7 @@ public final class FakeCluster {
         }
 
         @Override
-        public Map<Request.Truncation, Obstacle> obstacles(List<Request.Truncation> truncations) {
+        public Map<Truncation, Obstacle> obstacles(List<Truncation> truncations) {
             return truncations.stream().collect(Collectors.toMap(one -> one, one -> obstacle));
         }
 

@@ -4,7 +4,7 @@ package io.kmirrord.cli.verb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.cli.cluster.LogOffsets;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.ExitCode;

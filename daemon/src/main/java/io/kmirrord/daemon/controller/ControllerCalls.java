@@ -2,15 +2,16 @@
 package io.kmirrord.daemon.controller;
 
 import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Truncation;
+import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.MirrorRef;
-import io.kmirrord.bridge.wire.Obstacle;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
-import io.kmirrord.bridge.wire.TruncationQuery;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Collection;
@@ -146,7 +147,7 @@ public final class ControllerCalls {
     }
 
     /** Checks at most {@link TruncationQuery#MAX_PER_REQUEST} truncations, and returns the results in their order. Never fails. */
-    public CompletableFuture<List<Obstacle>> checkTruncations(List<Request.Truncation> truncations) {
+    public CompletableFuture<List<Obstacle>> checkTruncations(List<Truncation> truncations) {
         return calls.send(new Request.CheckTruncations(truncations), Response.Obstacles.class)
                 .thenApply(Response.Obstacles::obstacles)
                 .exceptionally(problem -> Collections.nCopies(

@@ -4,11 +4,11 @@ package io.kmirrord.daemon.partition;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Frames;
-import io.kmirrord.bridge.wire.Obstacle;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
@@ -138,7 +138,8 @@ final class BridgeEffects {
      * no obstacle yet, because the bridge checks again before it truncates.
      */
     CompletableFuture<String> compaction(MirrorPartition partition, long offset, CutContent content) {
-        Request request = new Request.CheckTruncations(List.of(new Request.Truncation(partition.bridgeId(), offset)));
+        Request request =
+                new Request.CheckTruncations(List.of(partition.bridgeId().truncatedTo(offset)));
         return bridge.send(request, Response.Obstacles.class)
                 .thenApply(response -> {
                     Obstacle found = response.obstacles().get(0);

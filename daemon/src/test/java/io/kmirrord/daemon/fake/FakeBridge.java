@@ -3,10 +3,10 @@ package io.kmirrord.daemon.fake;
 
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.client.BridgeClient.WatchListener;
+import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Fence;
-import io.kmirrord.bridge.wire.Obstacle;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;

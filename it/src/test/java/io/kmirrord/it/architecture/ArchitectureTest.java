@@ -63,6 +63,7 @@ final class ArchitectureTest {
                     "io.kmirrord.bridge.files..",
                     "io.kmirrord.bridge.rpo..",
                     "io.kmirrord.bridge.timers..",
+                    "io.kmirrord.bridge.truncation..",
                     "io.kmirrord.bridge.hold..")
             .and()
             .haveSimpleNameNotEndingWith("Test")

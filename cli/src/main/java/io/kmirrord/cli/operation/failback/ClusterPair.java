@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.operation.failback;
 
-import io.kmirrord.bridge.wire.TruncationForecast;
+import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.failback.Direction;
 import io.kmirrord.cli.failback.Divergence;

@@ -3,11 +3,10 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.Request;
-import io.kmirrord.bridge.wire.TopicIdPartition;
-import io.kmirrord.bridge.wire.TruncationForecast;
-import io.kmirrord.bridge.wire.TruncationQuery;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Truncation;
+import io.kmirrord.bridge.truncation.TruncationForecast;
+import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.NameList;
@@ -159,9 +158,9 @@ final class LocalSurvey {
         return new TruncationForecast(found);
     }
 
-    private Request.Truncation truncation(Map.Entry<TopicPartition, Long> cut) {
+    private Truncation truncation(Map.Entry<TopicPartition, Long> cut) {
         PartitionId id = Objects.requireNonNull(ids.get(cut.getKey()));
-        return new Request.Truncation(new TopicIdPartition(id.topicId(), id.partition()), Math.max(0, cut.getValue()));
+        return new Truncation(id.topicId(), id.partition(), Math.max(0, cut.getValue()));
     }
 
     private record Known(Map<TopicPartition, Recorded> stops, Map<TopicPartition, Long> ends) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.bridge.wire.TruncationForecast;
+import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.Refusal;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.bridge.wire.Request.CreateTopic;
-import io.kmirrord.bridge.wire.TruncationForecast;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.DownWait;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.bridge.wire.Obstacle;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Truncation;
 import io.kmirrord.bridge.wire.Request;
-import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
@@ -186,7 +186,7 @@ final class LocalRecordsTest {
         assertThat(preview("s1", 200).details().get("replicate from scratch"))
                 .startsWith("a-0 (broker 2 has compacted it)");
         assertThat(site.bridge.requests(Request.CheckTruncations.class).get(0).truncations())
-                .containsExactly(new Request.Truncation(new TopicIdPartition(A, 0), 1_000));
+                .containsExactly(new Truncation(A, 0, 1_000));
     }
 
     private void truncationMeets(Obstacle obstacle) {

@@ -3,9 +3,9 @@ package io.kmirrord.it.bridge.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
-import io.kmirrord.bridge.wire.Obstacle;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
@@ -72,7 +72,7 @@ final class EligibleReplicasIT {
         MirrorTopic topic = started.topic;
         topic.ensureEpoch(2 * LOCAL);
         assertThat(eligible(topic)).as("raising the epoch keeps it").containsExactly(started.eligible.id());
-        Request check = new Request.CheckTruncations(List.of(new Request.Truncation(topic.partition(), 6)));
+        Request check = new Request.CheckTruncations(List.of(topic.partition().truncatedTo(6)));
         assertThat(bridges.call(started.leader, check, Response.Obstacles.class).obstacles())
                 .extracting(Obstacle::kind)
                 .containsExactly(Obstacle.Kind.WAITS);

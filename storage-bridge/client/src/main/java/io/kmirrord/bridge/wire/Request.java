@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.wire;
 
 import io.kmirrord.bridge.hold.Hold;
+import io.kmirrord.bridge.truncation.Truncation;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -102,9 +103,6 @@ public sealed interface Request {
      */
     record Await(TopicIdPartition partition, int leaderEpoch, long minHighWatermark, int timeoutMs)
             implements Request {}
-
-    /** A planned truncation; {@code offset} is the first offset to remove. */
-    record Truncation(TopicIdPartition partition, long offset) {}
 
     /**
      * Checks truncations on every reachable replica, and changes nothing. Any broker serves it. Bridges before 0.5.0 reject it (see

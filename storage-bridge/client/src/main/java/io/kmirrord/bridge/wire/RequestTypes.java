@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.wire;
 
+import io.kmirrord.bridge.truncation.Truncation;
 import java.util.List;
 import java.util.UUID;
 
@@ -426,13 +427,13 @@ final class RequestTypes {
                 in.map("leader epochs", r -> r.int32("partition"), RequestTypes::epoch));
     }
 
-    private static void writeTruncation(FieldWriter out, Request.Truncation m) {
-        ValueFields.partition(out, m.partition());
+    private static void writeTruncation(FieldWriter out, Truncation m) {
+        ValueFields.partition(out, TopicIdPartition.of(m));
         out.int64(m.offset());
     }
 
-    private static Request.Truncation readTruncation(FieldReader in) throws BridgeException {
-        return new Request.Truncation(ValueFields.partition(in), in.int64("offset"));
+    private static Truncation readTruncation(FieldReader in) throws BridgeException {
+        return ValueFields.partition(in).truncatedTo(in.int64("offset"));
     }
 
     private static List<UUID> topicIds(FieldReader in) throws BridgeException {

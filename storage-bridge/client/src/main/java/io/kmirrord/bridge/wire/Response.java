@@ -3,6 +3,7 @@ package io.kmirrord.bridge.wire;
 
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.rpo.Exposure;
+import io.kmirrord.bridge.truncation.Obstacle;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@
 package io.kmirrord.bridge.wire;
 
 import io.kmirrord.bridge.rpo.Exposure;
+import io.kmirrord.bridge.truncation.Obstacle;
 import java.util.List;
 
 /**

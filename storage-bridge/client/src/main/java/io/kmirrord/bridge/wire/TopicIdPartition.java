@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.wire;
 
+import io.kmirrord.bridge.truncation.Truncation;
 import java.util.UUID;
 
 /**
@@ -23,5 +24,14 @@ public record TopicIdPartition(UUID topicId, int partition) {
     @Override
     public String toString() {
         return TopicIds.toText(topicId) + "-" + partition;
+    }
+
+    public static TopicIdPartition of(Truncation truncation) {
+        return new TopicIdPartition(truncation.topicId(), truncation.partition());
+    }
+
+    /** Returns a truncation of this partition. */
+    public Truncation truncatedTo(long offset) {
+        return new Truncation(topicId, partition, offset);
     }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.TruncationQuery;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.TruncationQuery;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

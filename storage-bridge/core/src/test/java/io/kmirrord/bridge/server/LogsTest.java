@@ -180,7 +180,7 @@ class LogsTest {
                 new Request.DescribeHolds(List.of()),
                 new Request.DescribeMove(),
                 new Request.CheckTruncations(List.of()),
-                new Request.DistrustReplicas(ref, new Request.Truncation(partition, 0), 0, List.of(2), true),
+                new Request.DistrustReplicas(ref, partition.truncatedTo(0), 0, List.of(2), true),
                 new Request.DescribeStop(partition, 0, 0),
                 new Request.DescribeRpoLimits(),
                 new Request.PutRpoLimit("", List.of()),

@@ -40,7 +40,7 @@ record AbsentReplicas(ControllerLinks controllers) {
         replica.checkMirrored();
         Request request = new Request.DistrustReplicas(
                 Objects.requireNonNull(replica.fence()).ref(),
-                new Request.Truncation(replica.id(), offset),
+                replica.id().truncatedTo(offset),
                 leaderEpoch,
                 absent,
                 raise);

@@ -42,7 +42,7 @@ record DistrustOp(ControllerEvents events, EnsureEpochOp epochs, Pacer pacer) {
             QuorumController controller, MetadataVersion version, Request.DistrustReplicas request)
             throws BridgeException {
         ControllerMembers members = events.members();
-        TopicIdPartition id = request.truncation().partition();
+        TopicIdPartition id = TopicIdPartition.of(request.truncation());
         Uuid topicId = TopicRules.uuid(id.topicId());
         ControllerMembers.TopicState topic = members.topic(controller, topicId);
         PartitionRegistration now = members.partition(controller, topicId, id.partition());

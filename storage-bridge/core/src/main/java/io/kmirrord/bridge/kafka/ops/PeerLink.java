@@ -2,9 +2,9 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.bridge.wire.BridgeException;
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.TruncationQuery;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

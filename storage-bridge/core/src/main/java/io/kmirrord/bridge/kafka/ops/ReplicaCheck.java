@@ -2,10 +2,11 @@
 package io.kmirrord.bridge.kafka.ops;
 
 import io.kmirrord.bridge.kafka.BrokerNode;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Obstacle.Kind;
+import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.bridge.wire.BridgeException;
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.Obstacle.Kind;
-import io.kmirrord.bridge.wire.TruncationQuery;
+import io.kmirrord.bridge.wire.TopicIdPartition;
 import java.io.IOException;
 import java.time.InstantSource;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -26,7 +27,7 @@ final class ReplicaCheck {
 
     Obstacle check(TruncationQuery query) {
         try {
-            return check(replicas.find(query.truncation().partition()), query);
+            return check(replicas.find(TopicIdPartition.of(query.truncation())), query);
         } catch (BridgeException | IOException | RuntimeException e) {
             return new Obstacle(
                     Kind.UNKNOWN, "broker " + node.nodeId() + " cannot check its replica: " + e.getMessage());

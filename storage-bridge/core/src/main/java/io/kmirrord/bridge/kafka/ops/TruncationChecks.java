@@ -4,15 +4,16 @@ package io.kmirrord.bridge.kafka.ops;
 import io.kmirrord.bridge.kafka.BrokerNode;
 import io.kmirrord.bridge.kafka.SuspendedCleaning;
 import io.kmirrord.bridge.kafka.TruncationQueries;
+import io.kmirrord.bridge.truncation.Obstacle;
+import io.kmirrord.bridge.truncation.Obstacle.Kind;
+import io.kmirrord.bridge.truncation.Truncation;
+import io.kmirrord.bridge.truncation.TruncationQuery;
+import io.kmirrord.bridge.truncation.TruncationQuery.Scope;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
-import io.kmirrord.bridge.wire.Obstacle;
-import io.kmirrord.bridge.wire.Obstacle.Kind;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
-import io.kmirrord.bridge.wire.TruncationQuery;
-import io.kmirrord.bridge.wire.TruncationQuery.Scope;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,7 +68,7 @@ final class TruncationChecks implements TruncationQueries.Service {
 
         Check(TruncationQuery query, MetadataImage image, List<Integer> fetching) {
             this.fetching = fetching;
-            TopicIdPartition id = query.truncation().partition();
+            TopicIdPartition id = TopicIdPartition.of(query.truncation());
             this.query = query;
             this.partition = image.topics().getPartition(TopicRules.uuid(id.topicId()), id.partition());
         }
@@ -113,7 +114,7 @@ final class TruncationChecks implements TruncationQueries.Service {
         return new Response.Obstacles(survey(request.truncations()));
     }
 
-    private List<Obstacle> survey(List<Request.Truncation> truncations) {
+    private List<Obstacle> survey(List<Truncation> truncations) {
         return onAllReplicas(
                 truncations.stream()
                         .map(one -> new TruncationQuery(Scope.REPLICA, one, -1))
@@ -128,9 +129,7 @@ final class TruncationChecks implements TruncationQueries.Service {
      */
     void prepare(Replica replica, long offset) throws BridgeException {
         TruncationQuery query = new TruncationQuery(
-                Scope.PREPARE,
-                new Request.Truncation(replica.id(), offset),
-                SuspendedCleaning.epochAt(replica.log(), offset));
+                Scope.PREPARE, replica.id().truncatedTo(offset), SuspendedCleaning.epochAt(replica.log(), offset));
         Obstacle found = onAllReplicas(List.of(query), replica.fetching()).get(0);
         String text = "truncation of " + replica.name() + " at " + offset + ": " + found.reason();
         if (found.kind() == Kind.FROM_SCRATCH) {

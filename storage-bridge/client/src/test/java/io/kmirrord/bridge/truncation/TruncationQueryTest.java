@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.bridge.wire;
+package io.kmirrord.bridge.truncation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,9 +15,7 @@ final class TruncationQueryTest {
     @Test
     void aQueryKeepsItsName() {
         TruncationQuery query = new TruncationQuery(
-                TruncationQuery.Scope.PREPARE,
-                new Request.Truncation(new TopicIdPartition(new UUID(1, 2), 3), Long.MAX_VALUE),
-                7);
+                TruncationQuery.Scope.PREPARE, new Truncation(new UUID(1, 2), 3, Long.MAX_VALUE), 7);
         assertThat(query.toName()).isEqualTo(PREFIX + "3/9223372036854775807/7");
         assertThat(TruncationQuery.parse(query.toName())).isEqualTo(query);
     }

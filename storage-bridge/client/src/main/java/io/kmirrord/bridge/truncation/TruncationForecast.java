@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.bridge.wire;
+package io.kmirrord.bridge.truncation;
 
 import java.util.Map;
 import java.util.Optional;

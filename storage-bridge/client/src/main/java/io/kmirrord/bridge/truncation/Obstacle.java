@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.bridge.wire;
+package io.kmirrord.bridge.truncation;
 
 /**
  * The result of checking a truncation before it is made. Immutable.

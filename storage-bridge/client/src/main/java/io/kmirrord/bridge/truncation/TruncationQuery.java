@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.bridge.wire;
+package io.kmirrord.bridge.truncation;
 
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param epoch for {@link Scope#PREPARE}, the leader epoch of the first batch to truncate; otherwise -1
  */
-public record TruncationQuery(Scope scope, Request.Truncation truncation, int epoch) {
+public record TruncationQuery(Scope scope, Truncation truncation, int epoch) {
     /** The name of the config in the response, whose value is {@link Obstacle#toText}. */
     public static final String RESULT = "obstacle";
 
@@ -35,8 +35,9 @@ public record TruncationQuery(Scope scope, Request.Truncation truncation, int ep
     }
 
     public String toName() {
-        TopicIdPartition id = truncation.partition();
-        return PREFIX + scope + "/" + id.topicId() + "/" + id.partition() + "/" + truncation.offset() + "/" + epoch;
+
+        return PREFIX + scope + "/" + truncation.topicId() + "/" + truncation.partition() + "/" + truncation.offset()
+                + "/" + epoch;
     }
 
     /** Returns the query in a resource name, or null if the name is not a valid query. */
@@ -51,7 +52,7 @@ public record TruncationQuery(Scope scope, Request.Truncation truncation, int ep
         if (partition > Integer.MAX_VALUE || offset < 0 || epoch > Integer.MAX_VALUE) {
             return null;
         }
-        TopicIdPartition id = new TopicIdPartition(UUID.fromString(parts.group(2)), (int) partition);
-        return new TruncationQuery(Scope.valueOf(parts.group(1)), new Request.Truncation(id, offset), (int) epoch);
+        Truncation truncation = new Truncation(UUID.fromString(parts.group(2)), (int) partition, offset);
+        return new TruncationQuery(Scope.valueOf(parts.group(1)), truncation, (int) epoch);
     }
 }
