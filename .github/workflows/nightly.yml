@@ -39,10 +39,24 @@ jobs:
     with:
       shard: ${{ matrix.shard }}
 
-  # The shard "claims" repeats its pinned seeds. This job plays seeds that have never run.
+  # The shards repeat their pinned seeds. This job plays seeds that have never run.
   new-seeds:
     runs-on: ubuntu-24.04
     timeout-minutes: 110
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - test: ClaimsIT
+            options: -Dclaims.minutes=60
+            outcomes: " ms  (seed [0-9]+:|VIOLATION|OUTCOME)"
+          - test: DisasterIT
+            options: -Dconsistent.seed=${{ github.run_id }}00 -Dconsistent.rounds=26
+            outcomes: seed=[0-9]+|SUMMARY
+    env:
+      TEST: ${{ matrix.test }}
+      OPTIONS: ${{ matrix.options }}
+      OUTCOMES: ${{ matrix.outcomes }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -52,16 +66,16 @@ jobs:
           distribution: temurin
           java-version: "17"
       - run: >-
-          ./mvnw -B -pl it -am verify -Dit.test=ClaimsIT -Dtest=none -Dtest.jvm.args=-Dclaims.minutes=60
+          ./mvnw -B -pl it -am verify -Dit.test="$TEST" -Dtest=none -Dtest.jvm.args="$OPTIONS"
           -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
         timeout-minutes: 100
       - name: Print each seed, its scenario and its outcome
         if: always()
-        run: grep -hE ' ms  (seed [0-9]+:|VIOLATION|OUTCOME)' it/target/failsafe-reports/*ClaimsIT-output.txt
+        run: grep -hE "$OUTCOMES" it/target/failsafe-reports/*".$TEST-output.txt"
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: logs-new-seeds-${{ github.run_attempt }}
+          name: logs-new-seeds-${{ matrix.test }}-${{ github.run_attempt }}
           path: |
             it/target/failsafe-reports
             it/target/it/**/*.log

@@ -13,10 +13,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A quarter of the rounds of {@link DisasterIT}, which is one shard. */
+/** Half of the rounds of {@link DisasterIT}, which is one shard. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class Disasters {
-    private static final int ROUNDS = Scenario.DEFAULT_ROUNDS / 4;
+    private static final int ROUNDS = 10;
+    private static final long FIRST_SEED = 210;
 
     @RegisterExtension
     static final Clusters CLUSTERS = new Clusters();
@@ -27,9 +28,15 @@ abstract class Disasters {
 
     /** @param part counted from 1 */
     Disasters(int part) {
+        boolean selected = Stream.of("consistent.seed", "consistent.rounds", "consistent.where")
+                .anyMatch(System.getProperties()::containsKey);
+        scenarios = selected ? consecutive(part) : Scenario.pinned(part);
+    }
+
+    private static List<Scenario> consecutive(int part) {
         int rounds = Integer.getInteger("consistent.rounds", ROUNDS);
-        scenarios = Scenario.select(
-                Long.getLong("consistent.seed", Scenario.DEFAULT_SEED) + (part - 1L) * rounds,
+        return Scenario.select(
+                Long.getLong("consistent.seed", FIRST_SEED) + (part - 1L) * rounds,
                 rounds,
                 Stream.of(System.getProperty("consistent.where", "").split(","))
                         .filter(factor -> !factor.isEmpty())

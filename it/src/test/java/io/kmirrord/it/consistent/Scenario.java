@@ -27,9 +27,12 @@ record Scenario(
         boolean cleaner,
         boolean daemonKill,
         Set<Event> events) {
-    static final int DEFAULT_ROUNDS = 40;
-    /** {@link ScenarioTest} shows that the rounds from this seed are spread over all factors. */
-    static final long DEFAULT_SEED = 210;
+    /**
+     * {@link ScenarioTest} shows that these cover all factors. Seed 221 also kills the source before a restarted coordinator has
+     * written a round.
+     */
+    private static final List<Integer> PINNED_SEEDS =
+            List.of(210, 214, 221, 222, 223, 225, 233, 234, 236, 238, 240, 242, 244, 247);
 
     private static final int MAX_SEEDS = 100_000;
 
@@ -91,6 +94,14 @@ record Scenario(
     /** Returns the cheapest scenario with this lag. */
     static Scenario simple(int roundTripMs, Lag lag) {
         return new Scenario(0, 2, 1, roundTripMs, lag, false, false, Set.of());
+    }
+
+    /** Returns half of the pinned scenarios, grouped by destination. The parts are 1 and 2. */
+    static List<Scenario> pinned(int part) {
+        return PINNED_SEEDS.subList((part - 1) * PINNED_SEEDS.size() / 2, part * PINNED_SEEDS.size() / 2).stream()
+                .map(Scenario::of)
+                .sorted(Comparator.comparingInt(Scenario::replicas))
+                .toList();
     }
 
     /** Returns the scenarios of consecutive seeds that have all the given {@link #factors}, grouped by destination. */

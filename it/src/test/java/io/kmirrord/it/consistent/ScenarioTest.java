@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The default rounds are spread over all factors. */
@@ -25,7 +26,8 @@ final class ScenarioTest {
 
     @Test
     void theDefaultRoundsCombineEveryTwoConditionsAndEachEventWithBothVersionsAndSizes() {
-        assertThat(pairs(Scenario.select(Scenario.DEFAULT_SEED, Scenario.DEFAULT_ROUNDS, List.of())))
+        assertThat(pairs(Stream.concat(Scenario.pinned(1).stream(), Scenario.pinned(2).stream())
+                        .toList()))
                 .containsAll(pairs(Scenario.select(0, 10_000, List.of())));
     }
 }

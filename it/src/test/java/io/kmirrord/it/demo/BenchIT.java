@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A small run of the benchmark, which says nothing of speeds. */
-@Tag("speed")
+@Tag("bench")
 final class BenchIT {
     @TempDir
     Path dir;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Limits while both clusters, of two brokers each, are upgraded from 0.3.0. The source goes first; {@link UpgradeIT} has the other order. */
-@Tag("packages")
+@Tag("upgrade")
 @Timeout(1500)
 final class RpoUpgradeIT {
     @RegisterExtension

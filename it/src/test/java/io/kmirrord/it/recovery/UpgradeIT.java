@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Upgrades from each released commit as the runbook describes it, under load and with unchanged daemon files: first the bridges,
  * then the daemons. The earlier release's own {@code mirrorctl} creates and starts the mirror.
  */
-@Tag("packages")
+@Tag("upgrade")
 @Timeout(900)
 final class UpgradeIT {
     private static final String BEFORE_PROFILES = "888f127a01d438c4e901d5a6b35e396abf919288";
