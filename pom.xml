@@ -103,7 +103,6 @@
     <!-- Failsafe itself ignores -DskipTests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <spotless.goal>apply</spotless.goal>
   </properties>
 
   <dependencyManagement>
@@ -517,7 +516,7 @@
           <execution>
             <phase>process-sources</phase>
             <goals>
-              <goal>${spotless.goal}</goal>
+              <goal>check</goal>
             </goals>
           </execution>
         </executions>
@@ -544,16 +543,38 @@
       </properties>
     </profile>
     <profile>
-      <!-- On a developer's machine the formatter fixes; where CI is set it only checks. -->
-      <id>ci</id>
-      <activation>
-        <property>
-          <name>env.CI</name>
-        </property>
-      </activation>
+      <!--
+        For .ci/run only: tests what an earlier build of the same commit left in target/. The jar and shade plugins still run, because
+        they give the modules their class paths.
+      -->
+      <id>prebuilt</id>
       <properties>
-        <spotless.goal>check</spotless.goal>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.skip>true</spotless.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.clean.skip>true</maven.clean.skip>
+        <mdep.skip>true</mdep.skip>
+        <exec.skip>true</exec.skip>
+        <cyclonedx.skip>true</cyclonedx.skip>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <jdeb.skip>true</jdeb.skip>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skipMain>true</skipMain>
+                <!-- Its property, maven.test.skip, would also skip the tests. -->
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- Every tier. -->

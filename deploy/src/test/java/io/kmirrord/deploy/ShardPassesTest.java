@@ -22,11 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ShardPassesTest {
     private static final String MAVEN = """
             #!/bin/sh
-            case $* in *spotless:check) exit "${FORMATTER:-0}" ;; esac
             mkdir -p it/target/failsafe-reports
             printf '<testsuite name="A" time="1">\\n<testcase classname="A" name="a">\\n%s\\n' "${RESULT:-}" \\
                 >it/target/failsafe-reports/TEST-A.xml
             echo "$*" | sed -n 's/.*-Dtest.groups=\\([a-z]*\\).*/\\1/p' >>it/target/shards
+            case $* in *-Pprebuilt*) echo reused ;; *) echo built ;; esac >>it/target/builds
             eval "${DURING:-}"
             """;
 
@@ -45,6 +45,8 @@ final class ShardPassesTest {
         script("mvnw", MAVEN);
         script(".ci/install-tools", "#!/bin/sh\n");
         Files.writeString(clone.resolve(".ci/shards"), "# shards\npush 2 a\none 2 b\ntwo 1 c\nthree 1 d\n");
+        Files.writeString(clone.resolve(".ci/inputs"), "# inputs\n* *pom.xml\nthree lab\nthree */limits/*\n");
+        write("tests/ThreeIT.java", "@Tag(\"three\")\n");
         passes = Files.writeString(clone.resolve(".ci/passes"), "# passes\n");
         git("init");
         git("config", "user.name", "test");
@@ -64,6 +66,7 @@ final class ShardPassesTest {
         assertThat(Instant.parse(status("two").get(2))).isBetween(before, Instant.now());
         assertThat(status("two").get(3)).containsOnlyDigits();
         assertThat(status("two").get(4)).isEqualTo("0");
+        assertThat(clone.resolve(".ci/durations/two")).hasContent("A 1");
         assertThat(status("three")).containsExactly("three", "-", "never", "-", "-");
 
         Files.writeString(clone.resolve("code"), "changed");
@@ -109,13 +112,40 @@ final class ShardPassesTest {
     }
 
     @Test
-    void unformattedSourcesFailBeforeAnyTestRuns() throws IOException, InterruptedException {
-        for (Tool run : List.of(run(List.of("FORMATTER=1"), "one"), run(List.of("FORMATTER=1")))) {
-            assertThat(run.exitCode()).isOne();
-            assertThat(run.output()).contains("./mvnw spotless:apply");
-        }
-        assertThat(clone.resolve("it/target")).doesNotExist();
-        assertThat(passes).hasContent("# passes");
+    void theShardsOfARunShareOneBuild() throws IOException, InterruptedException {
+        assertThat(run(List.of(), "one", "two", "three").exitCode()).isZero();
+        assertThat(Files.readAllLines(clone.resolve("it/target/builds"))).containsExactly("built", "reused", "reused");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exit 1", "touch New.java", "git commit --quiet --allow-empty -m later"})
+    void aFailedOrOutdatedBuildIsNotReused(String during) throws IOException, InterruptedException {
+        run(List.of("DURING=" + during), "one", "two", "three");
+        assertThat(Files.readAllLines(clone.resolve("it/target/builds"))).containsExactly("built", "built", "built");
+    }
+
+    @Test
+    void aRoundOmitsAShardWithUnchangedInputsAndAReleaseDoesNot() throws IOException, InterruptedException {
+        run(List.of(), "three");
+        write("cli/Other.java", "");
+        commit();
+
+        assertThat(run(List.of(), "--round").output()).contains("Due: push one two\n");
+        assertThat(run(List.of(), "--release").output()).contains("Due: three\n");
+        assertThat(run(List.of(), "--release").output()).contains("No shard is due");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lab/Demo.java", "daemon/src/limits/Rate.java", "cli/pom.xml", "tests/Fixture.java"})
+    void aChangedInputMakesAShardDueBeforeAndAfterItsCommit(String file) throws IOException, InterruptedException {
+        String history = clone.resolve(".ci/history").toString();
+        run(List.of(), "three");
+        assertThat(Tool.output(history, "due")).doesNotContain("three");
+
+        write(file, "");
+        assertThat(Tool.output(history, "due")).contains("three");
+        commit();
+        assertThat(Tool.output(history, "due")).contains("three");
     }
 
     @Test
@@ -173,6 +203,11 @@ final class ShardPassesTest {
                 .filter(fields -> fields.get(0).equals(shard))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.createDirectories(clone.resolve(name).getParent());
+        Files.writeString(clone.resolve(name), text);
     }
 
     private void script(String name, String text) throws IOException {

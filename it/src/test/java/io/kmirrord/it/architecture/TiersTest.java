@@ -95,6 +95,31 @@ final class TiersTest {
         assertThat(SOURCES).allSatisfy(source -> assertThat(source.methodTags()).isSubsetOf(FIRST_TIER, "push"));
     }
 
+    /** After a rename, a stale input would silently keep its shard out of routine rounds. */
+    @Test
+    void everyInputBelongsToAShardAndMatchesAFile() throws IOException {
+        List<String> paths = new ArrayList<>();
+        addPaths(ROOT, paths);
+        String inputs = Files.readString(ROOT.resolve(".ci/inputs"));
+        assertThat(found("(?m)^(\\w+) ", inputs)).isNotEmpty().isSubsetOf(SHARDS);
+        assertThat(found(" (\\S+)", inputs.replaceAll("#.*", "")))
+                .isNotEmpty()
+                .allMatch(input -> paths.stream()
+                        .anyMatch(Pattern.compile(input.replace(".", "\\.").replace("*", ".*"))
+                                .asMatchPredicate()));
+    }
+
+    private static void addPaths(Path folder, List<String> paths) throws IOException {
+        try (Stream<Path> children = Files.list(folder)) {
+            for (Path child : children.toList()) {
+                paths.add(ROOT.relativize(child).toString());
+                if (Files.isDirectory(child) && !child.endsWith("target") && !child.endsWith(".git")) {
+                    addPaths(child, paths);
+                }
+            }
+        }
+    }
+
     @Test
     void theSuiteRunsExactlyTheClassesThatFailsafeExcludes() throws IOException {
         List<String> excluded = found("<exclude>\\*\\*/(\\w+)\\.java", Files.readString(ROOT.resolve("it/pom.xml")));
