@@ -157,7 +157,7 @@ record DiscoveryWrites(
         List<SourceTopic> all = new ArrayList<>(plan.start());
         all.addAll(create);
         SourceConfigs configs =
-                SourceConfigs.read(calls, settings.configs(), all).withReplicas(calls, facts.definition(), settings);
+                SourceConfigs.read(calls, settings.configs(), all).withReplicas(calls, facts.definition());
         configs.failed()
                 .forEach((topic, why) -> notes.topic(topic, new Refusal(RefusalCode.SOURCE_CONFIGS_UNREADABLE, why)));
         long now = calls.nowMs();

@@ -3,7 +3,6 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import static io.kmirrord.daemon.shard.Calls.await;
 
-import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
@@ -25,14 +24,11 @@ public final class ReplicationFactors {
     /**
      * Returns the replication factors by topic; a topic for which any default suffices is left out.
      *
-     * @param ignored nodes that the operator has given up, and that do not count while they are down
      * @throws NoAnswerException if a cluster does not respond
      */
-    static Map<String, Short> choose(MirrorCalls calls, Set<String> topics, Set<Integer> ignored) {
-        DestinationAccess.Nodes nodes = await(calls.parts().destination()::nodes);
-        long brokers = nodes.brokers().stream()
-                .filter(broker -> !(ignored.contains(broker) && nodes.fenced().contains(broker)))
-                .count();
+    static Map<String, Short> choose(MirrorCalls calls, Set<String> topics) {
+        // Brokers that are down count too, or a short outage would leave topics with fewer replicas permanently.
+        int brokers = await(calls.parts().destination()::nodes).brokers().size();
         Map<String, Short> factors = new HashMap<>();
         Map<String, Integer> wanted = brokers > 1 ? onSource(calls, topics) : new HashMap<>();
         wanted.values().removeIf(replicas -> replicas <= 1);

@@ -14,7 +14,6 @@ import io.kmirrord.daemon.sync.configs.RetentionConfigs;
 import io.kmirrord.daemon.sync.configs.TimestampConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -74,16 +73,12 @@ record SourceConfigs(
     }
 
     /** Adds the replication factors; blocks. A topic rather waits than is created with too few replicas. */
-    SourceConfigs withReplicas(MirrorCalls calls, RecordValue.Mirror definition, MirrorSettings settings) {
+    SourceConfigs withReplicas(MirrorCalls calls, RecordValue.Mirror definition) {
         if (configs.isEmpty() || !Editions.followsReplicationFactor(definition)) {
             return this;
         }
         try {
-            return new SourceConfigs(
-                    configs,
-                    failed,
-                    retention,
-                    ReplicationFactors.choose(calls, configs.keySet(), settings.ignoredNodes()));
+            return new SourceConfigs(configs, failed, retention, ReplicationFactors.choose(calls, configs.keySet()));
         } catch (NoAnswerException e) {
             Map<String, String> all = new HashMap<>(failed);
             configs.keySet()

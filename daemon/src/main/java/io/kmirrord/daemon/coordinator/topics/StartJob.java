@@ -422,7 +422,7 @@ public final class StartJob {
 
     private SourceConfigs configs(Start start, StartPlan plan) {
         return SourceConfigs.read(calls, start.settings().configs(), plan.create())
-                .withReplicas(calls, start.facts().definition(), start.settings());
+                .withReplicas(calls, start.facts().definition());
     }
 
     private CreateTopic creation(Start start, SourceTopic topic, SourceConfigs configs) {
