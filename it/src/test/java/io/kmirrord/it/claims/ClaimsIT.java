@@ -2,6 +2,7 @@
 package io.kmirrord.it.claims;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kmirrord.testkit.junit.Clusters;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Plays random histories on two clusters, and checks each claim of {@code mirrorctl}. A seed determines the clusters, the mirrors and
  * the steps, but not their timing. {@code -Dclaims.seeds=1,2} selects seeds, and {@code -Dclaims.minutes=60} plays new seeds for that long,
- * on all layouts or those of {@code -Dclaims.layouts=ONE_TO_ONE,THREE_TO_ONE}.
+ * on all layouts or those of {@code -Dclaims.layouts=ONE_TO_ONE,THREE_TO_ONE}. The seeds of {@code THREE_TO_THREE} have a cluster operator.
  */
 @Tag("claims")
 final class ClaimsIT {
@@ -30,6 +31,9 @@ final class ClaimsIT {
     /** The same for {@link AdminScenarioTest}. */
     static final String ADMIN_SEEDS =
             "1002433705,1002726149,1002258967,1000330868,1003058076,1000020284,1000000497,1451571304,1819343408,1820054370,1906101951,1380456744,1639672045,1091039583,1515954194,1312946885";
+
+    /** The same for {@link OutageScenarioTest}. */
+    static final String OUTAGE_SEEDS = "2000009483,2000159834,2000000871,2000409614,2001506652,2000003321";
 
     /** New seeds come in runs of one layout, because a change of layout starts new clusters. All but the last have another administrator. */
     private static final int RUN = 10;
@@ -43,10 +47,10 @@ final class ClaimsIT {
     static Stream<Long> seeds() {
         Long minutes = Long.getLong("claims.minutes");
         if (minutes == null) {
-            return Stream.of(System.getProperty("claims.seeds", SEEDS + "," + ADMIN_SEEDS)
+            return Stream.of(System.getProperty("claims.seeds", SEEDS + "," + ADMIN_SEEDS + "," + OUTAGE_SEEDS)
                             .split(","))
                     .map(Long::valueOf)
-                    .sorted(Comparator.comparing(seed -> Scenario.of(seed).layout()));
+                    .sorted(Comparator.comparing(ClaimsIT::layout));
         }
         long deadline = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
         SplittableRandom random = new SplittableRandom();
@@ -61,6 +65,9 @@ final class ClaimsIT {
     }
 
     private static long newSeed(SplittableRandom random, Layout layout, boolean administered) {
+        if (layout == Layout.THREE_TO_THREE) {
+            return OutageScenario.FIRST_SEED + random.nextLong(AdminScenario.FIRST_SEED);
+        }
         long lowest = administered ? AdminScenario.FIRST_SEED : 0;
         return LongStream.generate(() -> lowest + random.nextLong(AdminScenario.FIRST_SEED))
                 .filter(seed -> Scenario.of(seed).layout() == layout)
@@ -68,14 +75,22 @@ final class ClaimsIT {
                 .orElseThrow();
     }
 
+    private static Layout layout(long seed) {
+        return seed >= OutageScenario.FIRST_SEED
+                ? Layout.THREE_TO_THREE
+                : Scenario.of(seed).layout();
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void everyClaimIsTrue(long seed) {
-        Scenario scenario = Scenario.of(seed);
-        Testbed testbed = take(scenario.layout());
+        boolean fillsDisk =
+                seed >= OutageScenario.FIRST_SEED && OutageScenario.of(seed).has(OutageScenario.Trouble.FULL_DISK);
+        assumeTrue(!fillsDisk || Volume.canMount(), "only root can mount the volume that this seed fills");
+        Testbed testbed = take(layout(seed));
         History history = new History(seed);
         try {
-            play(scenario, testbed, history);
+            play(seed, testbed, history);
         } catch (RuntimeException | AssertionError e) {
             history.abort(e);
             // The round has left its mirrors and faults behind.
@@ -87,12 +102,18 @@ final class ClaimsIT {
         assertThat(history.violations()).as(history::toString).isEmpty();
     }
 
-    private static void play(Scenario scenario, Testbed testbed, History history) {
-        if (scenario.seed() >= AdminScenario.FIRST_SEED) {
-            new AdminRound(AdminScenario.of(scenario.seed()), testbed, history).play();
+    private static void play(long seed, Testbed testbed, History history) {
+        if (seed >= OutageScenario.FIRST_SEED) {
+            try (OutageRound round = new OutageRound(OutageScenario.of(seed), testbed, history)) {
+                round.play();
+            }
             return;
         }
-        try (Round round = new Round(scenario, testbed, history)) {
+        if (seed >= AdminScenario.FIRST_SEED) {
+            new AdminRound(AdminScenario.of(seed), testbed, history).play();
+            return;
+        }
+        try (Round round = new Round(Scenario.of(seed), testbed, history)) {
             round.play();
         }
     }

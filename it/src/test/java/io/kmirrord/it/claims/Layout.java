@@ -10,7 +10,9 @@ enum Layout {
     THREE_TO_ONE(3, 1, Duration.ofSeconds(3)),
     ONE_TO_ONE(1, 1, Duration.ofSeconds(3)),
     /** East has tiered storage, and the older Kafka version for which the storage plugin is published. */
-    ONE_TO_TIERED(1, 1, Duration.ofSeconds(3));
+    ONE_TO_TIERED(1, 1, Duration.ofSeconds(3)),
+    /** For the seeds with a cluster operator: a minimum ISR of 2, and two log directories per broker. */
+    THREE_TO_THREE(3, 3, Duration.ofSeconds(3));
 
     final int westBrokers;
     final int eastBrokers;

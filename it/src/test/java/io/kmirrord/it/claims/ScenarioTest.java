@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.it.claims.Restore.Meanwhile;
 import io.kmirrord.it.claims.Step.Action;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ final class ScenarioTest {
 
     static Map<String, Predicate<Scenario>> choices() {
         Map<String, Predicate<Scenario>> cases = new LinkedHashMap<>();
-        for (Layout layout : Layout.values()) {
+        for (Layout layout : EnumSet.complementOf(EnumSet.of(Layout.THREE_TO_THREE))) {
             cases.put(layout.name(), scenario -> scenario.layout() == layout);
         }
         for (Option option : Option.values()) {

@@ -46,12 +46,28 @@ record Testbed(Layout layout, Site west, Site east, Map<String, FaultLink> links
         Path dir = clusters.dir().resolve(name);
         KafkaClusterBuilder east =
                 layout == Layout.ONE_TO_TIERED ? TieredBrokers.of(dir.resolve("remote")) : KafkaCluster.builder();
+        KafkaClusterBuilder west = KafkaCluster.builder();
+        if (layout == Layout.THREE_TO_THREE) {
+            prepareOutages(clusters, west);
+            prepareOutages(clusters, east);
+        }
         Map<String, String> daemons = Map.of("discovery.interval.ms", Long.toString(layout.discovery.toMillis()));
         return clusters.both(
-                () -> clusters.manage(Site.start(
-                        clusters, name + "/west", sized(KafkaCluster.builder(), layout.westBrokers), daemons)),
+                () -> clusters.manage(Site.start(clusters, name + "/west", sized(west, layout.westBrokers), daemons)),
                 () -> clusters.manage(Site.start(clusters, name + "/east", sized(east, layout.eastBrokers), daemons)),
                 (one, other) -> new Testbed(layout, one, other, links(clusters, one), define(dir, one, other)));
+    }
+
+    private static void prepareOutages(Clusters clusters, KafkaClusterBuilder builder) {
+        builder.logDirsPerBroker(2)
+                .startTimeout(Patience.RECOVERY.multipliedBy(2))
+                .property("min.insync.replicas", "2")
+                // An exceeded replication quota then throttles a reassignment for the whole history.
+                .property("replication.quota.window.size.seconds", "120");
+        if (Volume.canMount()) {
+            builder.eachNode((node, options) ->
+                    clusters.manage(Volume.mount(node.logDirs().get(1))));
+        }
     }
 
     private static KafkaClusterBuilder sized(KafkaClusterBuilder builder, int brokers) {
