@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What a partition makes of the bridge's check before it salvages anything. */
+/** A partition's use of the bridge's check, before it salvages anything. */
 final class TruncationCheckTest {
     private static final MirrorPartition PARTITION =
             new MirrorPartition(new PartitionId("west", new UUID(1, 2), 0), "table");

@@ -24,7 +24,7 @@ public record TruncationQuery(Scope scope, Truncation truncation, int epoch) {
             PREFIX
                     + "(PARTITION|REPLICA|PREPARE)/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})/(\\d{1,10})/(\\d{1,19})/(-1|\\d{1,10})");
 
-    /** What the broker checks. */
+    /** The replicas that the broker checks. */
     public enum Scope {
         /** Every replica. Requires DESCRIBE on the cluster. */
         PARTITION,
