@@ -181,6 +181,15 @@ groups:
           summary: "Partitions of mirror {{ $labels.mirror }} with a replica that differs from the source: {{ $value }}"
           runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordcopydiffers
 
+      - alert: KmirrordUnverified
+        expr: sum by (cluster, mirror) (kmirrord_findings{code="UNVERIFIED"}) > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "Partitions of mirror {{ $labels.mirror }} that may differ from the source and are not verified yet: {{ $value }}"
+          runbook_url: /usr/share/doc/kmirrord/runbooks/alerts.md#kmirrordunverified
+
       # The counter appears with the first gap, which increase() cannot see. It is new if a successful scrape of the last hour
       # lacked it, or if the daemon started within that hour. Failed scrapes prove nothing.
       - alert: KmirrordGap

@@ -369,6 +369,21 @@ tests:
           - labels: 'ALERTS{alertname="KmirrordCopyDiffers",alertstate="firing",mirror="west",severity="critical"}'
             value: 1
 
+  - name: KmirrordUnverified
+    interval: 1m
+    input_series:
+      - *scraped
+      - series: 'kmirrord_findings{code="UNVERIFIED",mirror="west",instance="e1:9464"}'
+        values: '1x70'
+    promql_expr_test:
+      - eval_time: 59m
+        expr: ALERTS{alertstate="firing"}
+      - eval_time: 61m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - labels: 'ALERTS{alertname="KmirrordUnverified",alertstate="firing",mirror="west",severity="warning"}'
+            value: 1
+
   - name: KmirrordGap
     interval: 1m
     input_series:

@@ -19,6 +19,7 @@ import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.Suspicion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,7 +79,8 @@ final class DaemonFindings {
                                 led.core().desired().state(),
                                 recorded,
                                 status.source(nowMs),
-                                PartitionEvidence.Local.withoutReplicas(status.localEnd(), differences),
+                                PartitionEvidence.Local.withoutReplicas(status.localEnd(), differences)
+                                        .with(Suspicion.of(view, id)),
                                 status.lagMs(),
                                 status.sourceAwaySinceMs() >= 0,
                                 status.yielding()));

@@ -81,8 +81,38 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
             return Step.reject(state, event);
         }
         EpochExchange.Ask asked = asking.requested();
-        int epoch = event.compacted() && event.endOffset() >= asked.candidate() ? asked.epoch() : event.epoch();
-        return exchange(asking.log(), EpochExchange.answer(asking.log(), asked, epoch, event.endOffset()));
+        LocalLog log = asking.log();
+        boolean excused =
+                event.compacted() && event.endOffset() >= asked.candidate() && asked.candidate() <= disputedFrom(log);
+        EpochExchange.Progress progress =
+                EpochExchange.answer(log, asked, excused ? asked.epoch() : event.epoch(), event.endOffset());
+        long common = progress instanceof EpochExchange.Ask ask
+                ? ask.candidate()
+                : ((EpochExchange.Agreed) progress).offset();
+        return (common < asked.candidate() ? divergedAt(common) : this).exchange(log, progress);
+    }
+
+    /** Returns the evidence of both clusters that no later mirror has resolved. */
+    private Continuity continuity() {
+        Memory memory = state.core().memory();
+        if (copied() || !(at.base().position() instanceof SourcePosition.Known known)) {
+            return memory.continuity();
+        }
+        Continuity ofSource = Continuity.NONE.diverged(known.proof()).after(memory.mirroredBelowEpoch(-1));
+        return memory.continuity().after(known.mirroredBelowEpoch()).diverged(ofSource.proof());
+    }
+
+    /** See {@link Continuity.Proof#start}; above all offsets if there is no proof. */
+    private long disputedFrom(LocalLog log) {
+        Continuity.Proof proof = continuity().proof();
+        return proof == null ? Long.MAX_VALUE : proof.start(log);
+    }
+
+    /** Keeps the proof, because the source may erase it before the operator allows the truncation. */
+    private Aligner divergedAt(long offset) {
+        int epoch = Math.max(state.core().leaderEpoch(), at.base().sourceLeaderEpoch());
+        Continuity known = continuity().diverged(new Continuity.Proof(Math.max(offset, 0), -1, epoch));
+        return new Aligner(owner, state.with(state.core().withContinuity(known)), at, now);
     }
 
     private Step exchange(LocalLog log, EpochExchange.Progress progress) {
@@ -99,7 +129,7 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
                 ? !cut.cut().restart()
                 : decision instanceof CutDecision.Nothing && at.base().sourceLogStart() > log.leo();
         boolean keeps = removes || decision instanceof CutDecision.Nothing;
-        boolean compares = followsBatches() ? keeps : removes && !copied();
+        boolean compares = (followsBatches() || agreed > disputedFrom(log)) ? keeps : removes && !copied();
         return compares && !log.isEmpty() ? confirm(log, agreed, decision) : decide(log, decision);
     }
 
@@ -122,24 +152,31 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
 
     private Step confirmed(Alignment.Confirming confirming, Event.TailCompared event) {
         LocalLog log = confirming.log();
-        if (event.tail() != Tail.DIFFERENT) {
+        if (event.tail() == Tail.DIFFERENT) {
+            return divergedAt(event.commonEnd()).differs(confirming, event.commonEnd());
+        }
+        long undisputed = Math.max(disputedFrom(log), event.commonEnd());
+        if (confirming.agreed() <= undisputed) {
             // Where no batch can be compared, the limits of cuts and what is saved before them must do.
             return decide(log, confirming.decision());
         }
-        if (at.base().recovery() || (followsBatches() && event.commonEnd() >= 0)) {
-            long common = Math.max(event.commonEnd(), log.logStart());
+        return differs(confirming, undisputed > 0 ? undisputed : -1);
+    }
+
+    private Step differs(Alignment.Confirming confirming, long commonEnd) {
+        LocalLog log = confirming.log();
+        if (at.base().recovery() || (followsBatches() && commonEnd >= 0)) {
+            long common = Math.max(commonEnd, log.logStart());
             return decide(log, CutDecision.decide(log, common, at.base().sourceLogStart(), consent()));
         }
         return failed(new Failure(
                 FailureCode.TAIL_DIFFERS,
-                "the batch before offset " + confirming.agreed() + " differs on the source, and " + commonPart(event)
-                        + "; nothing was truncated"));
+                "the batch before offset " + confirming.agreed() + " differs on the source, and "
+                        + commonPart(commonEnd) + "; nothing was truncated"));
     }
 
-    private static String commonPart(Event.TailCompared event) {
-        return event.commonEnd() < 0
-                ? "the logs have no batch in common"
-                : "the logs are equal only below offset " + event.commonEnd();
+    private static String commonPart(long commonEnd) {
+        return commonEnd < 0 ? "the logs have no batch in common" : "the logs are equal only below offset " + commonEnd;
     }
 
     private CutDecision.Consent consent() {
@@ -403,11 +440,26 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
             return Step.reject(state, event);
         }
         if (event.tail() != Tail.DIFFERENT) {
-            return owner.aligned(state.core(), at.base());
+            return owner.aligned(state.core().withContinuity(afterAlignment()), at.base());
         }
         // A recovery has compared this batch before: the source has changed again, and the retry follows it.
         FailureCode code = at.base().recovery() ? FailureCode.SOURCE_UNSTABLE : FailureCode.TAIL_DIFFERS;
-        return failed(new Failure(code, "the last local batch is not the source's, and " + commonPart(event)));
+        return divergedAt(event.commonEnd())
+                .failed(new Failure(
+                        code, "the last local batch is not the source's, and " + commonPart(event.commonEnd())));
+    }
+
+    /** A reversal inherits the suspicion against the records that it keeps. */
+    private Continuity afterAlignment() {
+        Memory memory = state.core().memory();
+        PlannedCut cut = memory.plannedCut();
+        if (cut != null && cut.restart()) {
+            return Continuity.NONE;
+        }
+        Continuity aligned = memory.continuity().aligned();
+        return !copied() && at.base().position() instanceof SourcePosition.Known known && known.unverified()
+                ? aligned.excused(0, now.epochMs())
+                : aligned;
     }
 
     /** Another log under the same epochs is copied anew where the operator agreed to that: no cut makes it a prefix. */

@@ -34,6 +34,10 @@ public record Core(
         return new Core(partition, generation, leaderEpoch, step, desired, settings, newMemory);
     }
 
+    Core withContinuity(Continuity known) {
+        return withMemory(memory.withContinuity(known));
+    }
+
     /** The same generation under another leadership. Steps of the leadership before never come back. */
     Core led(int newLeaderEpoch) {
         return new Core(partition, generation, newLeaderEpoch, step, desired, settings, memory);
@@ -51,6 +55,7 @@ public record Core(
                 .withChosenStart(memory.chosenStart())
                 .withReversedStart(memory.reversedStart())
                 .withAnchor(memory.anchor())
+                .withContinuity(memory.continuity())
                 .withOffsetGaps(memory.offsetGaps().withOwn(0));
         boolean leftOpen = lastStop.stopEpoch() < 0 && memory.touch() != Touch.UNTOUCHED;
         return new Core(

@@ -10,5 +10,7 @@ public enum Divergence {
     /** The source ends below our end, or has lost all that we hold (hazards.md#source-data-loss). */
     SHORTER,
     /** The log is still empty, and the source has lost records below its start (hazards.md#empty-log-above-zero). */
-    BELOW_START
+    BELOW_START,
+    /** The source no longer has the last local batch, so a divergence cannot be ruled out (hazards.md#compacted-epoch). */
+    UNCOMPARED
 }

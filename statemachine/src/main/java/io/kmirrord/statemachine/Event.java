@@ -259,9 +259,15 @@ public sealed interface Event {
     /**
      * The source's log is no longer a continuation of the local one.
      *
-     * @param offset at which the source's history changed, for {@link Divergence#BELOW_START}; else -1
+     * @param offset at which the source's history changed at the latest, -1 if unknown; for {@link Divergence#UNCOMPARED}, the log end
+     * @param lastEpoch the highest leader epoch that can be common; -1 if unknown
      */
-    record SourceDiverged(EffectId id, Divergence divergence, String detail, long offset) implements Result {
+    record SourceDiverged(EffectId id, Divergence divergence, String detail, long offset, int lastEpoch)
+            implements Result {
+        public SourceDiverged(EffectId id, Divergence divergence, String detail, long offset) {
+            this(id, divergence, detail, offset, -1);
+        }
+
         public SourceDiverged(EffectId id, Divergence divergence, String detail) {
             this(id, divergence, detail, -1);
         }

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param highestSourceEpoch the highest SLE under which this generation could replicate, -1 if not known. A restore can lower the
  *     SLE, and batches up to this epoch are still no foreign writes (hazards.md#restored-source)
  * @param offsetGaps unused offsets of the source, and of this stop
+ * @param continuity evidence that the log differs from the source, or may
  */
 public record Memory(
         Touch touch,
@@ -53,7 +54,8 @@ public record Memory(
         Anchor anchor,
         long reversedStart,
         int highestSourceEpoch,
-        OffsetGaps offsetGaps) {
+        OffsetGaps offsetGaps,
+        Continuity continuity) {
 
     /** Instead of a time: keys were deleted at the source that may live on in this copy, which has to begin anew. */
     static final long BEGINS_ANEW = -1;
@@ -81,7 +83,8 @@ public record Memory(
                 Anchor.NONE,
                 0,
                 -1,
-                OffsetGaps.NONE);
+                OffsetGaps.NONE,
+                Continuity.NONE);
     }
 
     /** See {@link Recorded#mirroredBelowEpoch}; {@code stopEpoch} is that of this generation. */
@@ -102,6 +105,7 @@ public record Memory(
             copy.cuts = cuts;
             copy.anchor = anchor;
             copy.reversedStart = reversedStart;
+            copy.continuity = continuity;
         });
     }
 
@@ -190,6 +194,10 @@ public record Memory(
         return with(copy -> copy.offsetGaps = unused);
     }
 
+    public Memory withContinuity(Continuity known) {
+        return with(copy -> copy.continuity = known);
+    }
+
     Memory withAnchor(Anchor now) {
         return with(copy -> copy.anchor = now);
     }
@@ -215,7 +223,8 @@ public record Memory(
                 copy.anchor,
                 copy.reversedStart,
                 copy.highestSourceEpoch,
-                copy.offsetGaps);
+                copy.offsetGaps,
+                copy.continuity);
     }
 
     /** The components that change within a generation, as they are before a change. */
@@ -237,5 +246,6 @@ public record Memory(
         private long reversedStart = Memory.this.reversedStart;
         private int highestSourceEpoch = Memory.this.highestSourceEpoch;
         private OffsetGaps offsetGaps = Memory.this.offsetGaps;
+        private Continuity continuity = Memory.this.continuity;
     }
 }

@@ -36,6 +36,12 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
     public Step fetchProgressed(Event.FetchProgressed event) {
         Core core = state.core();
         Memory memory = core.memory().withFailures(0);
+        if (memory.continuity().proof() != null) {
+            // With a proof, the fetcher starts only from an equal batch or an empty log.
+            PartitionState.Mirroring refuted =
+                    state.with(core.withContinuity(memory.continuity().withoutProof()));
+            return new MirroringCells(refuted, now).fetchProgressed(event).after(List.of(Entry.persist(refuted, now)));
+        }
         if (!event.level() || !core.settings().contactIsDue(memory, now.epochMs())) {
             return Step.move(state.with(core.withMemory(memory)), "progress: failures are forgotten");
         }
@@ -81,12 +87,29 @@ record MirroringCells(PartitionState.Mirroring state, Now now) implements LedCel
             Memory lowered = core.memory().withAnchor(core.memory().anchor().loweredTo(event.offset()));
             return Entry.preparingAgain(core.withMemory(lowered), now, reason);
         }
-        if (core.settings().supportUncleanElection()) {
-            return Entry.uleRecovery(core, now, reason);
+        Continuity known = core.memory().continuity();
+        if (event.divergence() != Divergence.UNCOMPARED) {
+            Continuity.Proof found = new Continuity.Proof(event.offset(), event.lastEpoch(), core.leaderEpoch());
+            FailureCode code = event.divergence() == Divergence.SHORTER
+                    ? FailureCode.SOURCE_LOST_DATA
+                    : FailureCode.SOURCE_DIVERGED;
+            return diverged(core.withContinuity(known.diverged(found)), new Failure(code, reason));
         }
-        FailureCode code =
-                event.divergence() == Divergence.SHORTER ? FailureCode.SOURCE_LOST_DATA : FailureCode.SOURCE_DIVERGED;
-        return Entry.failed(state, new Failure(code, reason), now);
+        if (known.proof() != null) {
+            return diverged(
+                    core,
+                    new Failure(
+                            FailureCode.SOURCE_DIVERGED,
+                            "the logs were found to differ earlier, and " + event.detail()));
+        }
+        // Recorded before the next append, after which the last batch would be equal.
+        return Entry.mirroring(core.withContinuity(known.excused(event.offset(), now.epochMs())), now, reason);
+    }
+
+    private Step diverged(Core core, Failure failure) {
+        return core.settings().supportUncleanElection()
+                ? Entry.uleRecovery(core, now, failure.detail())
+                : Entry.failed(state.with(core), failure, now);
     }
 
     /** Nothing is copied behind a hole: PREPARING makes the log begin anew where the source does. */

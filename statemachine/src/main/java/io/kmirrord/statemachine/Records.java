@@ -5,12 +5,18 @@ import io.kmirrord.statemachine.PartitionState.Failed;
 import io.kmirrord.statemachine.PartitionState.Led;
 import io.kmirrord.statemachine.PartitionState.Stopped;
 import io.kmirrord.statemachine.PartitionState.Stopping;
+import io.kmirrord.statemachine.decision.Failure;
+import io.kmirrord.statemachine.decision.FailureCode;
+import java.util.Set;
 
 /**
  * Converts a state to its persisted record and back. Jobs are not restored: a leadership begins a state again at its
  * first.
  */
 final class Records {
+
+    private static final Set<FailureCode> DIVERGED =
+            Set.of(FailureCode.SOURCE_DIVERGED, FailureCode.SOURCE_LOST_DATA, FailureCode.TAIL_DIFFERS);
 
     private Records() {}
 
@@ -46,11 +52,20 @@ final class Records {
                 recorded.id().step(),
                 desired,
                 settings,
-                recorded.memory().fromAnotherHost());
+                recorded.memory().fromAnotherHost().withContinuity(continuity(recorded)));
         Led resumed = restored(core, recorded);
         return recorded.failure() != null
                 ? new Failed(core, recorded.failure(), resumed, recorded.attempt(), recorded.nextRetryMs())
                 : resumed;
+    }
+
+    /** Releases up to 0.4.0 record a divergence only as a failure code. */
+    private static Continuity continuity(Recorded recorded) {
+        Continuity stored = recorded.memory().continuity();
+        Failure failure = recorded.failure();
+        return stored.proof() == null && failure != null && DIVERGED.contains(failure.code())
+                ? stored.diverged(new Continuity.Proof(-1, -1, recorded.id().leaderEpoch()))
+                : stored;
     }
 
     private static Led restored(Core core, Recorded recorded) {

@@ -2,6 +2,7 @@
 package io.kmirrord.statemachine;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Position of a partition in the source's own state topic, for a cluster that wants to mirror it from there. */
 public sealed interface SourcePosition {
@@ -19,6 +20,8 @@ public sealed interface SourcePosition {
      * @param mirroredBelowEpoch see {@link Recorded#mirroredBelowEpoch}
      * @param unfollowedBelow below this offset it may have kept records that we had deleted before its stop
      * @param offsetGaps in its log
+     * @param proof that its log had diverged from ours; null if it has none
+     * @param unverified whether it stopped while its log was suspected to differ from ours
      */
     record Known(
             int lme,
@@ -27,8 +30,22 @@ public sealed interface SourcePosition {
             long chosenStart,
             int mirroredBelowEpoch,
             long unfollowedBelow,
-            OffsetGaps offsetGaps)
+            OffsetGaps offsetGaps,
+            Continuity.@Nullable Proof proof,
+            boolean unverified)
             implements SourcePosition {
+        /** Creates the position of a log that is not suspected to differ. */
+        public Known(
+                int lme,
+                long lmo,
+                long contactMs,
+                long chosenStart,
+                int mirroredBelowEpoch,
+                long unfollowedBelow,
+                OffsetGaps offsetGaps) {
+            this(lme, lmo, contactMs, chosenStart, mirroredBelowEpoch, unfollowedBelow, offsetGaps, null, false);
+        }
+
         /** Creates the position of a copy that is whole. */
         public Known(int lme, long lmo, long contactMs) {
             this(lme, lmo, contactMs, 0, -1, 0, OffsetGaps.NONE);

@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.verify.VerifyPass;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.Suspicion;
 import io.kmirrord.statetopic.PartitionProgress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -133,13 +134,14 @@ public record Observation(
                 state == null || state.id().generation() < desired.generation() ? null : state,
                 source(report, following && fromLeader, reportingMs),
                 new PartitionEvidence.Local(
-                        report == null ? -1 : report.localEnd(),
-                        Reason.ofPartition(desired, partition, state, topic, heartbeats),
-                        replicas.inSync(),
-                        replicas.assigned(),
-                        minInSync.getOrDefault(desired.topic(), -1),
-                        differences(desired, partition),
-                        isDeleted(desired, state, topic)),
+                                report == null ? -1 : report.localEnd(),
+                                Reason.ofPartition(desired, partition, state, topic, heartbeats),
+                                replicas.inSync(),
+                                replicas.assigned(),
+                                minInSync.getOrDefault(desired.topic(), -1),
+                                differences(desired, partition),
+                                isDeleted(desired, state, topic))
+                        .with(Suspicion.of(state, verification(desired, partition))),
                 report == null || report.lagMs() < 0 ? -1 : report.lagMs() + heartbeats.silentMs(leader),
                 report != null && report.sourceAwaySinceMs() >= 0,
                 report != null && report.yielding());
@@ -221,10 +223,13 @@ public record Observation(
         return nodes;
     }
 
-    private int differences(StateView.DesiredTopic desired, int partition) {
+    private RecordValue.@Nullable Verification verification(StateView.DesiredTopic desired, int partition) {
         UUID id = desired.topicId();
-        RecordValue.Verification found =
-                id == null ? null : facts.verifications().get(new PartitionId(facts.mirror(), id, partition));
+        return id == null ? null : facts.verifications().get(new PartitionId(facts.mirror(), id, partition));
+    }
+
+    private int differences(StateView.DesiredTopic desired, int partition) {
+        RecordValue.Verification found = verification(desired, partition);
         return found == null
                 ? 0
                 : found.passes().stream()

@@ -21,6 +21,13 @@ public record VerifiedPartition(
 
     /** Returns why it was not compared to its end, or is not yet; empty if it only takes its time, or is done. */
     public String reason() {
+        if (pass != null
+                && pass.endedMs() > 0
+                && pass.problem().isEmpty()
+                && pass.differing() == 0
+                && pass.lacksKeys()) {
+            return "a daemon of 0.4.0 or earlier did not compare the keys; upgrade it and verify again";
+        }
         return pass == null || pass.problem().isEmpty() ? blocker : pass.problem();
     }
 }

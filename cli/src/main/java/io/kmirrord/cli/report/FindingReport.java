@@ -73,6 +73,7 @@ record FindingReport(
                 finding.ageMs() < 0
                         ? partitions + " not caught up yet"
                         : "replication lag " + Durations.text(finding.ageMs());
+            case UNVERIFIED -> partitions + " possibly different from the source, and not verified yet";
             case YIELDING -> partitions + " slowed down by yielding to producers on the destination";
             case NO_RECOVERY_POINT ->
                 RecoverySearch.text(mirror.evidence(), RecoverySearch.FAILED)

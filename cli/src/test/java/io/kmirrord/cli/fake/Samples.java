@@ -3,6 +3,7 @@ package io.kmirrord.cli.fake;
 
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.statemachine.Anchor;
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
@@ -125,7 +126,8 @@ public final class Samples {
                 Anchor.NONE,
                 0,
                 -1,
-                OffsetGaps.NONE);
+                OffsetGaps.NONE,
+                Continuity.NONE);
         return record(mirror, topic, partition, recorded(StateName.MIRRORING, generation, 30, memory, null, 0, -1));
     }
 

@@ -68,6 +68,14 @@ final class VerifyCommandTest {
     }
 
     @Test
+    void aCompactedTopicIsEqualOnlyIfItsKeysWereCompared() {
+        daemons(pass -> pass.advanced(90, 0, 5, List.of()));
+        var run = cluster.run("verify", "west");
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(run.out()).containsIgnoringWhitespaces("did not compare the keys");
+    }
+
+    @Test
     void differencesAreNamed() throws Exception {
         daemons(pass -> pass.advanced(90, 0, 5, List.of(DAMAGED, new CopyDifference(3, 20, 29, "missing")))
                 .hindered("the replicas on nodes [1] are not in sync and were not compared"));

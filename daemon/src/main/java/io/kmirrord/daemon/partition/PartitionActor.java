@@ -227,7 +227,8 @@ final class PartitionActor {
                             id.leaderEpoch(),
                             memory.sourceClusterId(),
                             memory.anchor(),
-                            memory.highestSourceEpoch()),
+                            memory.highestSourceEpoch(),
+                            memory.continuity()),
                     allowance,
                     this::tombstonesMayBeGone,
                     report -> reported(start, report));
@@ -268,7 +269,11 @@ final class PartitionActor {
                     (nothing, problem) -> handle(
                             problem == null
                                     ? new Event.SourceDiverged(
-                                            id, diverged.divergence(), diverged.detail(), diverged.offset())
+                                            id,
+                                            diverged.divergence(),
+                                            diverged.detail(),
+                                            diverged.offset(),
+                                            diverged.lastEpoch())
                                     : new Event.EffectFailed(id, failure(problem))));
         } else if (report instanceof CopyReport.Gap gap) {
             passGap(start, gap, copyTurn, false);

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.Suspicion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,8 +26,9 @@ final class ReverseMirrors {
     private ReverseMirrors() {}
 
     private record Stop(StateView.DesiredTopic desired, Position position, Recorded recorded) {
-        SourcePosition.Known known(StateView view, int partition) {
-            long chosen = desired.desired().chosenStarts().getOrDefault(partition, 0L);
+        SourcePosition.Known known(StateView view, PartitionId id) {
+            Suspicion suspicion = Suspicion.of(view, new PartitionId(desired.mirror(), id.topicId(), id.partition()));
+            long chosen = desired.desired().chosenStarts().getOrDefault(id.partition(), 0L);
             return new SourcePosition.Known(
                     position.lme(),
                     position.lmo(),
@@ -34,7 +36,9 @@ final class ReverseMirrors {
                     chosen,
                     recorded.mirroredBelowEpoch(),
                     hadFollowedDeletions(view) ? recorded.memory().reversedStart() : position.lmo(),
-                    recorded.memory().offsetGaps().afterStop(position.lmo(), recorded.mark()));
+                    recorded.memory().offsetGaps().afterStop(position.lmo(), recorded.mark()),
+                    recorded.memory().continuity().proof(),
+                    suspicion != Suspicion.NONE);
         }
 
         /** Kafka Streams purges continuously, so a mirror of such a topic has rarely followed the last deletion. */
@@ -91,7 +95,7 @@ final class ReverseMirrors {
         }
         return stopped.stream()
                 .max(Comparator.comparingLong(stop -> stop.desired().generation()))
-                .<SourcePosition>map(stop -> stop.known(view, partition.partition()))
+                .<SourcePosition>map(stop -> stop.known(view, partition))
                 .orElseGet(SourcePosition.Absent::new);
     }
 

@@ -31,6 +31,9 @@ final class BeginRules {
             LogEnd log = state.log();
             return mirror(head, new LogEnd(log.token(), log.start(), log.end(), log.highWatermark(), tail.epoch()));
         }
+        if (outcome instanceof CopyEvent.TailUncompared tail) {
+            return uncompared(state, step(state, tail.checked(), random));
+        }
         if (outcome instanceof CopyEvent.OffsetsListed offsets && state.stage() == Stage.OFFSETS) {
             return offsetsListed(state, offsets, random);
         }
@@ -63,6 +66,16 @@ final class BeginRules {
         return CopyStep.stay(
                 new Beginning(head, Stage.TAIL, log),
                 new CopyEffect.CheckTail(head.attempt(), sourceEpoch, Math.min(epoch, sourceEpoch), log.end()));
+    }
+
+    /** Leaves the decision to the state machine if the step would append to records that were not compared. */
+    private CopyStep uncompared(Beginning state, CopyStep step) {
+        LogEnd log = state.log();
+        if (!(step.next() instanceof Copying) || log.start() >= log.end()) {
+            return step;
+        }
+        String what = "the batch before offset " + log.end() + " can no longer be compared with the source";
+        return recovery.end(state.head(), new CopyReport.Diverged(Divergence.UNCOMPARED, what, log.end()), what);
     }
 
     private static CopyStep mirror(Head head, LogEnd log) {
@@ -101,7 +114,7 @@ final class BeginRules {
                         ? "the logs have no batch in common"
                         : "the logs are equal only below offset " + commonEnd);
         Divergence kind = commonEnd < 0 ? Divergence.SHORTER : Divergence.BATCHES;
-        return recovery.end(head, new CopyReport.Diverged(kind, what), what);
+        return recovery.end(head, new CopyReport.Diverged(kind, what, Math.max(commonEnd, 0)), what);
     }
 
     static CopyStep diverged(Recovery recovery, Head head, LogEnd log, int epoch, long endOffset) {
@@ -111,7 +124,7 @@ final class BeginRules {
         String what = source + ", but the destination has epoch " + log.lastEpoch() + " up to offset " + log.end();
         // Where they part at the first offset of the copy, the source has lost all of it: no election does that.
         Divergence kind = endOffset <= log.start() ? Divergence.SHORTER : Divergence.EPOCHS;
-        return recovery.end(head, new CopyReport.Diverged(kind, what), what);
+        return recovery.end(head, new CopyReport.Diverged(kind, what, endOffset, epoch), what);
     }
 
     /** Reached when an offset was out of range at the source. */
@@ -121,7 +134,7 @@ final class BeginRules {
         if (offsets.latest() < log.end()) {
             String what = "the source ends at offset " + offsets.latest() + ", below the destination's log end offset "
                     + log.end();
-            return recovery.end(head, new CopyReport.Diverged(Divergence.SHORTER, what), what);
+            return recovery.end(head, new CopyReport.Diverged(Divergence.SHORTER, what, offsets.latest()), what);
         }
         if (offsets.earliest() <= log.end()) {
             return recovery.doubt(

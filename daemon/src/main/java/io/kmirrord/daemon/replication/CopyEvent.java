@@ -52,6 +52,9 @@ public sealed interface CopyEvent {
     /** The logs agree, but the source has compacted away all local leader epochs above this one. */
     record TailCompacted(long attempt, int epoch) implements Outcome {}
 
+    /** The outcome of a tail check that found no equal last batch, where the recorded state requires one. */
+    record TailUncompared(long attempt, Outcome checked) implements Outcome {}
+
     /** The source's log start and its high watermark. */
     record OffsetsListed(long attempt, long earliest, long latest) implements Outcome {}
 

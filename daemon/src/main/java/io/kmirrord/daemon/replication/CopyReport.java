@@ -23,11 +23,10 @@ public sealed interface CopyReport {
     /** The source's metadata shows a leader epoch; the copy waits while ours is not above it. */
     record EpochSeen(int sourceLeaderEpoch) implements CopyReport {}
 
-    /** The source does not contain the copy any more. */
-    record Diverged(Divergence divergence, String detail, long offset) implements CopyReport {
-        /** Creates the report of any divergence but {@link Divergence#BELOW_START}, which alone has an offset. */
-        Diverged(Divergence divergence, String detail) {
-            this(divergence, detail, -1);
+    /** The source does not contain the copy any more; see {@link io.kmirrord.statemachine.Event.SourceDiverged}. */
+    record Diverged(Divergence divergence, String detail, long offset, int lastEpoch) implements CopyReport {
+        Diverged(Divergence divergence, String detail, long offset) {
+            this(divergence, detail, offset, -1);
         }
     }
 

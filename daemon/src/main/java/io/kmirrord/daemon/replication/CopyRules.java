@@ -99,7 +99,7 @@ final class CopyRules {
             // source.
             String what = "the destination ends at offset " + end + ", inside the source's batch with offsets "
                     + batches.baseOffset() + " to " + batches.firstLastOffset();
-            return recovery.end(head, new CopyReport.Diverged(Divergence.BATCHES, what), what);
+            return recovery.end(head, new CopyReport.Diverged(Divergence.BATCHES, what, batches.baseOffset()), what);
         }
         if (batches.highestEpoch() > sourceEpoch) {
             // No checksum covers the epoch of a batch: believed only when metadata confirms it

@@ -9,6 +9,7 @@ import io.kmirrord.daemon.source.SourceLeader;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.statemachine.Anchor;
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statetopic.kafka.Topics;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -51,6 +52,7 @@ public final class CopyRunner {
      *
      * @param sourceClusterId that this generation copied from, null if from none yet
      * @param highestSourceEpoch under which this generation could append so far, -1 if not known
+     * @param continuity as recorded
      */
     public record Target(
             MirrorRef ref,
@@ -59,7 +61,8 @@ public final class CopyRunner {
             int leaderEpoch,
             @Nullable String sourceClusterId,
             Anchor anchor,
-            int highestSourceEpoch) {}
+            int highestSourceEpoch,
+            Continuity continuity) {}
 
     CopyRunner(
             Target target,

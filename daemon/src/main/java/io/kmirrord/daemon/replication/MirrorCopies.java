@@ -314,8 +314,12 @@ public final class MirrorCopies implements AutoCloseable {
         long attempt = checked.attempt();
         if (checked.epoch() == check.epoch()) {
             return lastBatch(runner, attempt)
-                    .thenApply(last -> new CopyEvent.TailChecked(
-                            attempt, checked.epoch(), checked.endOffset(), last.tail(), last.commonEnd()));
+                    .thenApply(last -> ifAllowed(
+                            runner,
+                            check,
+                            last,
+                            new CopyEvent.TailChecked(
+                                    attempt, checked.epoch(), checked.endOffset(), last.tail(), last.commonEnd())));
         }
         return settings.compactedEpochs()
                 .above(runner.target(), checked.epoch(), checked.endOffset())
@@ -323,8 +327,21 @@ public final class MirrorCopies implements AutoCloseable {
                         ? lastBatch(runner, attempt)
                                 .<CopyEvent>thenApply(last -> last.tail() == Tail.DIFFERENT
                                         ? checked
-                                        : new CopyEvent.TailCompacted(attempt, checked.epoch()))
+                                        : ifAllowed(
+                                                runner,
+                                                check,
+                                                last,
+                                                new CopyEvent.TailCompacted(attempt, checked.epoch())))
                         : CompletableFuture.<CopyEvent>completedFuture(checked));
+    }
+
+    private CopyEvent ifAllowed(
+            CopyRunner runner, CopyEffect.CheckTail check, LastBatch last, CopyEvent.Outcome outcome) {
+        CopyRunner.Target target = runner.target();
+        boolean compacted = settings.compacted().test(target.topic());
+        return target.continuity().allows(check.logEnd(), last.commonEnd(), compacted)
+                ? outcome
+                : new CopyEvent.TailUncompared(outcome.attempt(), outcome);
     }
 
     private CompletableFuture<LastBatch> lastBatch(CopyRunner runner, long attempt) {

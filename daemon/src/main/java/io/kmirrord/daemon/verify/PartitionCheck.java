@@ -35,6 +35,7 @@ final class PartitionCheck implements PartitionRun.Host {
     private final VerifyPlan.Due due;
     private final long endNanos;
     private final MirrorPartition partition;
+    private final List<Integer> absent = new ArrayList<>();
     private VerifyPass newest;
     private long notedNanos = System.nanoTime();
     private @Nullable Boolean compacted;
@@ -62,7 +63,7 @@ final class PartitionCheck implements PartitionRun.Host {
         try {
             VerifyPass pass = compare();
             if (pass != null) {
-                results.put(due.record(pass.ended(nowMs()), nowMs()));
+                results.put(due.record(due.ended(pass, absent, nowMs()), nowMs()));
                 report(pass);
             }
             return true;
@@ -78,7 +79,7 @@ final class PartitionCheck implements PartitionRun.Host {
             if (mayPass) {
                 results.hindered(due, newest, why, nowMs());
             } else {
-                results.put(due.record(newest.hindered(why).ended(nowMs()), nowMs()));
+                results.put(due.record(due.ended(newest.hindered(why), absent, nowMs()), nowMs()));
             }
             return false;
         }
@@ -93,14 +94,14 @@ final class PartitionCheck implements PartitionRun.Host {
         }
         Connections.Found there = connections.atSource(name);
         Connections.Found here = connections.here(name);
-        List<Integer> absent = new ArrayList<>(here.metadata().replicas());
+        absent.addAll(here.metadata().replicas());
         absent.removeAll(here.metadata().isr());
         Map<Integer, ReplicaReader> replicas = new HashMap<>();
         here.metadata().isr().forEach(node -> replicas.put(node, connections.replica(node, here)));
         VerifyPass pass = new PartitionRun(
                         connections.source(there), replicas, parts.connector().maxBytes(), this)
                 .run(newest.hindered(""), Math.min(there.highWatermark(), here.highWatermark()));
-        return pass == null || absent.isEmpty()
+        return pass == null || absent.isEmpty() || !pass.problem().isEmpty()
                 ? pass
                 : pass.hindered("the replicas on nodes " + absent + " are not in sync and were not compared");
     }
@@ -162,6 +163,22 @@ final class PartitionCheck implements PartitionRun.Host {
         if (!certain && System.nanoTime() - notedNanos < NOTE.toNanos()) {
             return true;
         }
+        return isStillDue(pass) && (certain || !isTurnOver());
+    }
+
+    @Override
+    public boolean isWanted(VerifyPass pass) throws InterruptedException {
+        newest = pass;
+        return System.nanoTime() - notedNanos < NOTE.toNanos() || isStillDue(pass);
+    }
+
+    @Override
+    public boolean isTurnOver() {
+        return System.nanoTime() - endNanos >= 0;
+    }
+
+    /** Records the progress, and reads whether this daemon is still to run the pass. */
+    private boolean isStillDue(VerifyPass pass) throws InterruptedException {
         results.put(due.record(pass, nowMs()));
         results.write();
         notedNanos = System.nanoTime();
@@ -172,9 +189,8 @@ final class PartitionCheck implements PartitionRun.Host {
                                 StatePartitions.of(partition.id()),
                                 StatePartitions.of(partition.id().mirror())),
                         view -> VerifyPlan.due(view, List.of(partition), nowMs)));
-        return (certain || System.nanoTime() - endNanos < 0)
-                && still.stream()
-                        .anyMatch(one -> one.leaderEpoch() == due.leaderEpoch()
-                                && one.pass().sinceMs() == pass.sinceMs());
+        return still.stream()
+                .anyMatch(one ->
+                        one.leaderEpoch() == due.leaderEpoch() && one.pass().sinceMs() == pass.sinceMs());
     }
 }

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares all replicas of one partition with the source, from a pass's last position to its end. Reads the source once for all of
- * them. For one thread, which it blocks.
+ * them, and again for a {@link KeyComparison} if compaction has left different records. For one thread, which it blocks.
  */
 final class PartitionRun {
     /** Between two readings of what differs: a cleaner, retention or an election may pass by. */
-    private static final long AGAIN_MS = 1_000;
+    static final long AGAIN_MS = 1_000;
     /** Readings until two in a row must agree. */
-    private static final int READINGS = 6;
+    static final int READINGS = 6;
     /** A copy that differs so often is another log: there is no use in reading it to its end. */
-    private static final int MOST_DIFFERENCES = 100;
+    static final int MOST_DIFFERENCES = 100;
 
     /** Callbacks that a run needs from its caller. Every method may end it by an exception. */
     interface Host {
@@ -46,6 +46,12 @@ final class PartitionRun {
          * @return whether it goes on; false once another daemon copies the partition, or none does
          */
         boolean goesOn(VerifyPass pass, boolean certain) throws InterruptedException;
+
+        /** As {@link #goesOn}, for work that would be lost if it made way for other partitions. */
+        boolean isWanted(VerifyPass pass) throws InterruptedException;
+
+        /** Returns whether other partitions should have their turn. */
+        boolean isTurnOver();
     }
 
     /** Answers for one offset. */
@@ -112,7 +118,10 @@ final class PartitionRun {
             }
             host.readFromSource(step.bytes());
         }
-        return pass;
+        // Logs with the same records have the same keys, and those of damaged logs cannot be read.
+        return pass.lacksKeys() && (pass.differing() == 0 || pass.keysTo() > 0)
+                ? new KeyComparison(source, replicas, maxBytes, KeyTable.capacity(replicas.size() + 1), host).run(pass)
+                : pass;
     }
 
     /** From where the last of all logs begins to the end, which every replica must have reached. */

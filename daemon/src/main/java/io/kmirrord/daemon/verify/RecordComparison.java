@@ -57,7 +57,7 @@ final class RecordComparison {
     }
 
     /** Unpacked one by one: a batch may be large. */
-    private static CloseableIterator<Record> records(ByteBuffer batch) {
+    static CloseableIterator<Record> records(ByteBuffer batch) {
         MutableRecordBatch only = MemoryRecords.readableRecords(batch.duplicate())
                 .batches()
                 .iterator()

@@ -3,7 +3,9 @@ package io.kmirrord.daemon.verify;
 
 import io.kmirrord.daemon.limits.Rate;
 import io.kmirrord.daemon.partition.ActorStatus;
+import io.kmirrord.daemon.partition.MirrorPartition;
 import io.kmirrord.daemon.source.profile.ProfileException;
+import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -30,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the partitions that the local broker leads with their source, one after the other, on a thread of its own: those of a
- * request, and those whose last comparison is older than the mirror's settings allow. How far it is stands in the state topic, so
+ * request, the unverified ones, and those whose last comparison is older than the mirror's settings allow. How far it is stands in the state topic, so
  * that any daemon goes on from there. It reads, and never changes a partition.
  */
 public final class Verifier implements StateTopic.Listener, AutoCloseable {
@@ -43,6 +46,8 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
     private static final Duration ROUND = Duration.ofMinutes(1);
     /** Partitions in a row that could not be compared, until the mirror has to wait for the next round. */
     private static final int MOST_FAILURES = 2;
+    /** The replication lag up to which a suspect partition is verified automatically. */
+    private static final Duration CAUGHT_UP = Duration.ofSeconds(10);
 
     /**
      * Collaborators; it closes none of them.
@@ -81,7 +86,10 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
     public void changed(StateView view, List<StateRecord> records) {
         if (records.stream()
                 .anyMatch(record -> record.key() instanceof RecordKey.Mirror
-                        || record.value() instanceof DaemonRequest.VerifyRequest)) {
+                        || record.value() instanceof DaemonRequest.VerifyRequest
+                        || (record.key() instanceof RecordKey.MirrorPartitionState key
+                                && VerifyPlan.isSuspect(
+                                        view, new PartitionId(key.mirror(), key.topicId(), key.partition()))))) {
             changes.release();
         }
     }
@@ -119,10 +127,15 @@ public final class Verifier implements StateTopic.Listener, AutoCloseable {
             return IDLE;
         }
         List<ActorStatus> copied = Connections.await(parts.copied().get());
+        Set<MirrorPartition> lagging = copied.stream()
+                .filter(one -> one.lagMs() < 0 || one.lagMs() > CAUGHT_UP.toMillis())
+                .map(ActorStatus::partition)
+                .collect(Collectors.toSet());
         Map<String, List<VerifyPlan.Due>> due = Connections.await(parts.topic()
                         .readToEnd(view -> VerifyPlan.due(
                                 view,
                                 copied.stream().map(ActorStatus::partition).toList(),
+                                lagging,
                                 nowMs)))
                 .stream()
                 .collect(

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Figures of comparisons for the metrics. Pure. */
 public final class VerifyFigures {
@@ -23,16 +24,33 @@ public final class VerifyFigures {
         for (PartitionId id : partitions) {
             long generation =
                     view.partition(id).map(state -> state.id().generation()).orElse(-1L);
-            recorded(view, id, generation).ifPresent(found -> figures.put(id, figures(found, nowMs)));
+            recorded(view, id)
+                    .map(found -> ofGeneration(found, generation))
+                    .filter(found -> !found.passes().isEmpty())
+                    .ifPresent(found -> figures.put(id, figures(found, nowMs)));
         }
         return figures;
     }
 
-    /** Returns what is recorded of a partition's comparisons, if they were of this generation. */
-    static Optional<RecordValue.Verification> recorded(StateView view, PartitionId id, long generation) {
+    /** Returns what is recorded of a partition's comparisons, in any generation. */
+    static Optional<RecordValue.Verification> recorded(StateView view, PartitionId id) {
         return view.get(new RecordKey.Verification(id.mirror(), id.topicId(), id.partition()))
-                .map(RecordValue.Verification.class::cast)
-                .filter(found -> found.passes().stream().allMatch(pass -> pass.generation() == generation));
+                .map(RecordValue.Verification.class::cast);
+    }
+
+    /** Returns the record without the passes of other generations. */
+    static RecordValue.Verification ofGeneration(RecordValue.Verification all, long generation) {
+        VerifyPass last = ofGeneration(all.last(), generation);
+        return new RecordValue.Verification(
+                all.topic(),
+                last,
+                ofGeneration(all.running(), generation),
+                last == null ? 0 : all.fullMs(),
+                all.atMs());
+    }
+
+    private static @Nullable VerifyPass ofGeneration(@Nullable VerifyPass pass, long generation) {
+        return pass != null && pass.generation() == generation ? pass : null;
     }
 
     private static PartitionRow.Verified figures(RecordValue.Verification found, long nowMs) {

@@ -3,16 +3,19 @@ package io.kmirrord.daemon.verify;
 
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.partition.MirrorPartition;
+import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.VerifySettings;
+import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.Suspicion;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -23,12 +26,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what is to be compared by now. Pure. */
 final class VerifyPlan {
     /** Until a pass that left something out is repeated, where passes begin by themselves. */
     private static final long REPEAT_MS = LongTimers.of(Duration.ofHours(1)).toMillis();
+
+    /** The same while a finding waits for the result. */
+    private static final long SUSPECT_REPEAT_MS =
+            LongTimers.of(Duration.ofMinutes(5)).toMillis();
+
+    private static final String EARLIER = "found earlier and not compared again: ";
 
     private static final Comparator<Due> ORDER = Comparator.comparing(
                     (Due due) -> !due.pass().problem().isEmpty())
@@ -41,7 +51,7 @@ final class VerifyPlan {
      *
      * @param pass to begin or to go on with
      * @param leaderEpoch under which its daemon copies it
-     * @param before what is recorded of it, null for nothing
+     * @param before what is recorded of it in any generation, null for nothing
      */
     record Due(
             MirrorPartition partition,
@@ -50,11 +60,35 @@ final class VerifyPlan {
             long bytesPerSecond,
             RecordValue.@Nullable Verification before) {
 
+        /**
+         * Ends a pass. It keeps the differences of this generation that it could not refute, so that their finding stays.
+         *
+         * @param absent nodes whose replicas were not compared
+         */
+        VerifyPass ended(VerifyPass now, List<Integer> absent, long nowMs) {
+            VerifyPass last = before == null ? null : before.last();
+            List<CopyDifference> earlier =
+                    last == null || last.generation() != now.generation() ? List.of() : last.differences();
+            List<CopyDifference> kept = earlier.stream()
+                    .filter(one -> absent.contains(one.nodeId()) || (!now.isComplete() && now.differing() == 0))
+                    .map(one -> one.text().startsWith(EARLIER)
+                            ? one
+                            : new CopyDifference(one.nodeId(), one.first(), one.last(), EARLIER + one.text()))
+                    .toList();
+            boolean suspect = now.followUp() || (last != null && last.differing() > 0);
+            return now.advanced(now.to(), 0, 0, kept)
+                    .withFollowUp(
+                            suspect && now.differing() == 0 && !now.problem().isEmpty())
+                    .ended(nowMs);
+        }
+
         /** Returns the record that says how far the pass is. */
         StateRecord record(VerifyPass now, long nowMs) {
             boolean ended = now.endedMs() > 0;
             VerifyPass last = before == null ? null : before.last();
-            long fullMs = before == null ? 0 : before.fullMs();
+            long fullMs = before == null
+                    ? 0
+                    : VerifyFigures.ofGeneration(before, now.generation()).fullMs();
             return new StateRecord(
                     new RecordKey.Verification(
                             partition.id().mirror(),
@@ -106,46 +140,86 @@ final class VerifyPlan {
 
     static boolean isAnythingWanted(StateView view, long nowMs) {
         return view.mirrors().stream()
-                .anyMatch(mirror -> !Wanted.of(view, mirror, nowMs).isNothing());
+                        .anyMatch(mirror -> !Wanted.of(view, mirror, nowMs).isNothing())
+                || view.partitions().stream().anyMatch(id -> isSuspect(view, id));
+    }
+
+    /** Returns whether a partition is verified without a request. */
+    static boolean isSuspect(StateView view, PartitionId id) {
+        boolean followUp = VerifyFigures.recorded(view, id)
+                .map(RecordValue.Verification::last)
+                .filter(VerifyPass::followUp)
+                .isPresent();
+        return (followUp || Suspicion.of(view, id) == Suspicion.UNVERIFIED)
+                && view.partition(id)
+                        .filter(state -> state.state() == StateName.MIRRORING)
+                        .isPresent();
     }
 
     /** Returns which of the partitions are to be compared, those last that could not be compared before, or were compared lately. */
     static List<Due> due(StateView view, Collection<MirrorPartition> copied, long nowMs) {
+        return due(view, copied, Set.of(), nowMs);
+    }
+
+    /** As above; no suspect partition that is {@code lagging} starts a pass, because its keys could not be decided. */
+    static List<Due> due(StateView view, Collection<MirrorPartition> copied, Set<MirrorPartition> lagging, long nowMs) {
         Map<String, Wanted> wanted = new HashMap<>();
         List<Due> due = new ArrayList<>();
         for (MirrorPartition partition : copied) {
             Wanted ofMirror = wanted.computeIfAbsent(partition.id().mirror(), name -> Wanted.of(view, name, nowMs));
-            if (!ofMirror.isNothing()) {
-                due(view, partition, ofMirror, nowMs).ifPresent(due::add);
+            if (!ofMirror.isNothing() || isSuspect(view, partition.id())) {
+                due(view, partition, ofMirror, lagging.contains(partition), nowMs)
+                        .ifPresent(due::add);
             }
         }
         due.sort(ORDER);
         return due;
     }
 
-    private static Optional<Due> due(StateView view, MirrorPartition partition, Wanted wanted, long nowMs) {
+    private static Optional<Due> due(
+            StateView view, MirrorPartition partition, Wanted wanted, boolean lagging, long nowMs) {
         Recorded state = view.partition(partition.id()).orElse(null);
         if (state == null || (state.state() != StateName.MIRRORING && state.state() != StateName.PAUSED)) {
             return Optional.empty();
         }
         long generation = state.id().generation();
         RecordValue.Verification before =
-                VerifyFigures.recorded(view, partition.id(), generation).orElse(null);
+                VerifyFigures.recorded(view, partition.id()).orElse(null);
+        RecordValue.Verification current = before == null ? null : VerifyFigures.ofGeneration(before, generation);
+        VerifyPass last = current == null ? null : current.last();
+        VerifyPass running = current == null ? null : current.running();
         DaemonRequest.VerifyRequest request = wanted.newest(partition.topic());
         VerifyPass pass = pass(
                 generation,
-                before == null ? null : before.last(),
-                before == null ? null : before.running(),
+                last,
+                running,
                 request == null ? 0 : request.atMs(),
                 wanted.settings().intervalMs(),
                 nowMs);
+        boolean suspect = isSuspect(view, partition.id());
+        if (pass == null && suspect) {
+            pass = running != null || lagging ? running : automatic(state, last, nowMs);
+        }
         return Optional.ofNullable(pass)
                 .map(found -> new Due(
                         partition,
-                        found,
+                        found.withFollowUp(suspect),
                         state.id().leaderEpoch(),
                         request == null ? wanted.settings().bytesPerSecond() : request.bytesPerSecond(),
                         before));
+    }
+
+    private static @Nullable VerifyPass automatic(Recorded state, @Nullable VerifyPass last, long nowMs) {
+        long excusedMs = state.memory().continuity().excusedMs();
+        boolean tried = last != null && last.sinceMs() >= excusedMs && nowMs - last.endedMs() < backoffMs(last);
+        // The clock of an earlier leader may be ahead.
+        return tried ? null : VerifyPass.begin(state.id().generation(), Math.max(nowMs, excusedMs));
+    }
+
+    /** A complete pass lacks only absent replicas, which block no move. Large partitions are not read continuously. */
+    private static long backoffMs(VerifyPass last) {
+        boolean absentOnly = last.isComplete() && last.followUp();
+        return Math.max(absentOnly ? REPEAT_MS : SUSPECT_REPEAT_MS, 4 * (last.endedMs() - last.sinceMs()));
     }
 
     private static @Nullable VerifyPass pass(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.daemon.replication.LogEnd;
 import io.kmirrord.daemon.replication.Progress;
 import io.kmirrord.statemachine.Anchor;
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Memory;
@@ -47,7 +48,8 @@ final class LogStartWatchTest {
                 Anchor.NONE,
                 0,
                 -1,
-                OffsetGaps.NONE);
+                OffsetGaps.NONE,
+                Continuity.NONE);
         return watch.check(progress, sourceStart, memory, () -> 0, delayed(DAY), nowMs);
     }
 

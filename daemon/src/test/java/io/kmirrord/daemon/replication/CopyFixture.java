@@ -17,6 +17,7 @@ import io.kmirrord.protocol.Backoff;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.statemachine.Anchor;
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.process.Poll;
@@ -137,8 +138,8 @@ abstract class CopyFixture {
     }
 
     void led(TopicIdPartition partition, int epoch) {
-        CopyRunner.Target target =
-                new CopyRunner.Target(new MirrorRef("m", 1), partition, "orders", epoch, "source", Anchor.NONE, -1);
+        CopyRunner.Target target = new CopyRunner.Target(
+                new MirrorRef("m", 1), partition, "orders", epoch, "source", Anchor.NONE, -1, Continuity.NONE);
         reports.put(partition, new CopyOnWriteArrayList<>());
         queue.post(() -> runners.put(
                 partition,

@@ -278,7 +278,8 @@ final class CopyMachineTest {
         assertThat(reported())
                 .isEqualTo(new CopyReport.Diverged(
                         Divergence.SHORTER,
-                        "the source ends at offset 60, below the destination's log end offset 100"));
+                        "the source ends at offset 60, below the destination's log end offset 100",
+                        60));
         reportSource(new SourceLeader(2, 6));
         assertThat(state.phase())
                 .as("a new source leader does not bring the data back")
@@ -462,6 +463,25 @@ final class CopyMachineTest {
     void anEmptyLogContinuesAfterACleanElection() {
         anchorEndsAt(2, 200);
         assertThat(effects).containsExactly(new CopyEffect.Fetch(attempt(), SOURCE, 200, -1));
+    }
+
+    @Test
+    void nothingIsFetchedAfterAnUncomparedBatchUnlessTheLogIsEmpty() {
+        reportSource(SOURCE);
+        begun(100, 100, 100, 4);
+        play(new CopyEvent.TailUncompared(attempt(), new CopyEvent.TailCompacted(attempt(), 3)));
+        assertThat(effects).containsExactly(new CopyEffect.Fetch(attempt(), SOURCE, 100, 3));
+
+        play(new CopyEvent.Diverged(attempt(), 2, 150));
+        play(new CopyEvent.TimerFired(attempt()));
+        begun(0, 100, 100, 4);
+        play(new CopyEvent.TailUncompared(attempt(), new CopyEvent.TailCompacted(attempt(), 2)));
+        assertThat(state.phase()).isEqualTo(CopyPhase.ENDED);
+        assertThat(reported())
+                .isEqualTo(new CopyReport.Diverged(
+                        Divergence.UNCOMPARED,
+                        "the batch before offset 100 can no longer be compared with the source",
+                        100));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.source.SourceViews;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.Anchor;
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Tail;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.Arrays;
@@ -259,7 +260,7 @@ final class MirrorCopiesTest extends CopyFixture {
         fill(P0, 0, 10, 3);
         view(ID, 3);
         CopyRunner.Target target =
-                new CopyRunner.Target(new MirrorRef("m", 1), P0, "orders", 13, "old", Anchor.NONE, -1);
+                new CopyRunner.Target(new MirrorRef("m", 1), P0, "orders", 13, "old", Anchor.NONE, -1, Continuity.NONE);
         reports.put(P0, new CopyOnWriteArrayList<>());
         queue.post(() -> copies.start(
                 target,

@@ -91,6 +91,16 @@ final class PartitionRunTest implements PartitionRun.Host {
         return copied;
     }
 
+    @Override
+    public boolean isWanted(VerifyPass pass) {
+        return copied;
+    }
+
+    @Override
+    public boolean isTurnOver() {
+        return false;
+    }
+
     @Test
     void equalLogsAreReadOnceToTheirEnd() throws InterruptedException {
         VerifyPass pass = run(BEGUN);
@@ -148,11 +158,14 @@ final class PartitionRunTest implements PartitionRun.Host {
     }
 
     @Test
-    void compactionIsAskedForOnlyWhereSomethingDiffersAndThenExcusesIt() throws InterruptedException {
+    void compactionDoesNotExplainTheLossOfAKeysOnlyRecord() throws InterruptedException {
         compacted = true;
         leader.batches.remove(50L);
         VerifyPass pass = run(BEGUN);
-        assertThat(pass.differing()).isZero();
+        assertThat(pass.differences())
+                .hasSize(10)
+                .startsWith(new CopyDifference(
+                        1, 50, 50, "a key has no record, on the source its latest value at offset 50"));
         assertThat(pass.excused()).isEqualTo(10);
     }
 

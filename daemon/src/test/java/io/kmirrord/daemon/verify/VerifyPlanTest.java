@@ -3,23 +3,29 @@ package io.kmirrord.daemon.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.monitoring.metrics.PartitionRow;
 import io.kmirrord.daemon.partition.MirrorPartition;
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.Suspicion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 final class VerifyPlanTest {
@@ -31,6 +37,7 @@ final class VerifyPlanTest {
     private static final MirrorPartition PARTITION = new MirrorPartition(new PartitionId("west", ORDERS, 0), "orders");
 
     private final StateView view = new StateView();
+    private Memory memory = Memory.beginning(null);
 
     private VerifyPlanTest mirror(String... settings) {
         Map<String, String> config = new HashMap<>(Map.of("source.bootstrap.servers", "a:9092"));
@@ -51,8 +58,7 @@ final class VerifyPlanTest {
         put(
                 new RecordKey.MirrorPartitionState("west", ORDERS, 0, generation, LEADER_EPOCH),
                 new RecordValue.MirrorPartitionState(
-                        "orders",
-                        new Recorded(id, state, "", state, Memory.beginning(null), -1, null, -1, -1, null, 0, -1, 1)));
+                        "orders", new Recorded(id, state, "", state, memory, -1, null, -1, -1, null, 0, -1, 1)));
         return this;
     }
 
@@ -119,7 +125,74 @@ final class VerifyPlanTest {
         record(only().within(0, 50).ended(NOW));
         state(StateName.MIRRORING, GENERATION + 1);
         assertThat(only()).isEqualTo(VerifyPass.begin(GENERATION + 1, 100));
-        assertThat(due().get(0).before()).isNull();
+        record(only());
+        assertThat(VerifyFigures.of(view, List.of(PARTITION.id()), NOW).values())
+                .containsExactly(PartitionRow.Verified.NEVER);
+    }
+
+    private Suspicion suspicion() {
+        return Suspicion.of(view, PARTITION.id());
+    }
+
+    private static VerifyPass compared(VerifyPass pass, CopyDifference... found) {
+        return pass.within(0, 50).advanced(50, 1, 3, List.of(found)).withKeysTo(VerifyPass.ALL_KEYS);
+    }
+
+    @Test
+    void anExcuseIsVerifiedAutomaticallyUntilALaterPassHasComparedTheKeys() {
+        memory = memory.withContinuity(new Continuity(null, NOW - DAY, 40));
+        mirror();
+        assertThat(VerifyPlan.isAnythingWanted(view, NOW)).isTrue();
+        assertThat(VerifyPlan.due(view, List.of(PARTITION), Set.of(PARTITION), NOW))
+                .as("lagging")
+                .isEmpty();
+        record(compared(VerifyPass.begin(GENERATION, NOW - DAY - 1)).ended(NOW));
+        assertThat(suspicion()).as("started before the excuse").isEqualTo(Suspicion.UNVERIFIED);
+        record(compared(only()).withKeysTo(0).ended(NOW));
+        assertThat(suspicion()).as("by an older daemon").isEqualTo(Suspicion.UNVERIFIED);
+        assertThat(due()).isEmpty();
+        assertThat(VerifyPlan.due(view, List.of(PARTITION), NOW + DAY)).hasSize(1);
+
+        record(compared(VerifyPass.begin(GENERATION, NOW))
+                .hindered("node 3 is down")
+                .ended(NOW));
+        assertThat(suspicion()).isEqualTo(Suspicion.NONE);
+        assertThat(VerifyPlan.isAnythingWanted(view, NOW)).isFalse();
+    }
+
+    @Test
+    void aDifferenceStaysUntilItsReplicaIsComparedAgain() {
+        mirror();
+        record(compared(VerifyPass.begin(GENERATION, 100), new CopyDifference(3, 7, 7, "missing"))
+                .ended(NOW));
+        assertThat(suspicion()).isEqualTo(Suspicion.CONFIRMED);
+        VerifyPlan.Due due = request(200).due().get(0);
+        assertThat(due.ended(only().hindered("denied"), List.of(), NOW).differing())
+                .isOne();
+        assertThat(due.ended(compared(only()), List.of(3), NOW).differing()).isOne();
+        record(due.ended(compared(only()), List.of(2), NOW));
+        assertThat(suspicion()).isEqualTo(Suspicion.NONE);
+    }
+
+    @Test
+    void aDifferenceOfAnEarlierGenerationIsFollowedUpUntilAllReplicasWereCompared() {
+        mirror();
+        record(compared(VerifyPass.begin(GENERATION, 100), new CopyDifference(3, 7, 7, "missing"))
+                .ended(NOW));
+        state(StateName.MIRRORING, GENERATION + 1);
+        record(only());
+        assertThat(suspicion()).isEqualTo(Suspicion.UNVERIFIED);
+        endNextPass(pass -> pass.hindered("denied"));
+        assertThat(suspicion()).isEqualTo(Suspicion.UNVERIFIED);
+        endNextPass(pass -> compared(pass).hindered("node 3 is down"));
+        assertThat(suspicion()).isEqualTo(Suspicion.NONE);
+        endNextPass(pass -> compared(pass));
+        assertThat(VerifyPlan.isAnythingWanted(view, NOW)).isFalse();
+    }
+
+    private void endNextPass(UnaryOperator<VerifyPass> run) {
+        VerifyPlan.Due due = VerifyPlan.due(view, List.of(PARTITION), NOW + DAY).get(0);
+        view.apply(due.record(due.ended(run.apply(due.pass()), List.of(), NOW), NOW));
     }
 
     @Test

@@ -33,6 +33,7 @@ record Checker(Flow flow) {
             "NOT_IN_DESIRED_STATE",
             "LAGGING",
             "YIELDING",
+            "UNVERIFIED",
             "RPO_AT_RISK",
             "RPO_EXCEEDED",
             "NO_RECOVERY_POINT",

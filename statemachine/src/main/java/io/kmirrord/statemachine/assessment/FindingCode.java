@@ -29,6 +29,9 @@ public enum FindingCode {
             "restore replication before the source rejects writes; run `mirrorctl describe %s` on the destination"),
     RPO_NOT_IN_FORCE(
             Health.WARNING, "run `mirrorctl rpo set %s` again, or `mirrorctl rpo release %s`, for these topics"),
+    UNVERIFIED(
+            Health.WARNING,
+            "run `mirrorctl verify %s`; the daemons do so automatically once replication has caught up"),
     DAEMON_DOWN(Health.WARNING, "start the daemon on the broker's host, or read its log"),
     NOT_IN_DESIRED_STATE(Health.WARNING, "run `mirrorctl describe %s` for the reason"),
     DRILL_RUNNING(Health.WARNING, "when the drill is over, run `mirrorctl end-drill %s`"),

@@ -16,6 +16,12 @@ public enum MoveRule {
             REPORTED,
             "the destination has more partitions than the source, so keys map to other partitions"),
     DAMAGED(REPORTED, BLOCKS, BLOCKS, REPORTED, "records on the destination may be missing or differ from the source"),
+    UNVERIFIED(
+            REPORTED,
+            BLOCKS,
+            BLOCKS,
+            REPORTED,
+            "keys may have other values than on the source until a verification rules that out"),
     HARMFUL_CONFIG(
             REPORTED,
             BLOCKS,
@@ -131,6 +137,6 @@ public enum MoveRule {
 
     /** Returns whether routine events such as elections cause the finding, so that a planned move waits for its end. */
     public boolean isTransient() {
-        return this == NOT_READY || this == NO_SOURCE || this == SYNC_FAILED;
+        return this == NOT_READY || this == NO_SOURCE || this == SYNC_FAILED || this == UNVERIFIED;
     }
 }

@@ -91,6 +91,7 @@ public final class MoveTable {
         return switch (code) {
             case TOPIC_MISSING -> MoveRule.MISSING;
             case REPLICA_DIFFERS -> MoveRule.DAMAGED;
+            case UNVERIFIED -> MoveRule.UNVERIFIED;
             case PARTITION_FAILED -> MoveRule.FAILED;
             case PAUSED -> MoveRule.PAUSED;
             case UNDER_MIN_ISR, NOT_IN_DESIRED_STATE -> MoveRule.NOT_READY;

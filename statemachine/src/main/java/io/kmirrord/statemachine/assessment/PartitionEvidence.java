@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.assessment;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.view.Suspicion;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +52,23 @@ public record PartitionEvidence(
      * @param minInSync {@code min.insync.replicas}, -1 if unknown
      * @param differences from the source, found by the last verification
      * @param deleted whether its topic was deleted or replaced before it stopped, so that it has none of the source's records
+     * @param unverified see {@link Suspicion#UNVERIFIED}
      */
     public record Local(
-            long end, String obstacle, int inSync, int replicas, int minInSync, int differences, boolean deleted) {
+            long end,
+            String obstacle,
+            int inSync,
+            int replicas,
+            int minInSync,
+            int differences,
+            boolean deleted,
+            boolean unverified) {
+        /** Creates the evidence about a partition that needs no verification. */
+        public Local(
+                long end, String obstacle, int inSync, int replicas, int minInSync, int differences, boolean deleted) {
+            this(end, obstacle, inSync, replicas, minInSync, differences, deleted, false);
+        }
+
         /** Creates the evidence about a partition that is not known to be deleted. */
         public Local(long end, String obstacle, int inSync, int replicas, int minInSync, int differences) {
             this(end, obstacle, inSync, replicas, minInSync, differences, false);
@@ -75,7 +90,20 @@ public record PartitionEvidence(
         }
 
         Local endingAt(long offset) {
-            return new Local(offset, obstacle, inSync, replicas, minInSync, differences, deleted);
+            return new Local(offset, obstacle, inSync, replicas, minInSync, differences, deleted, unverified);
+        }
+
+        /** Returns this with the verdict on its verifications. */
+        public Local with(Suspicion suspicion) {
+            return new Local(
+                    end,
+                    obstacle,
+                    inSync,
+                    replicas,
+                    minInSync,
+                    differences,
+                    deleted,
+                    suspicion == Suspicion.UNVERIFIED);
         }
     }
 

@@ -45,6 +45,7 @@ final class PartitionFindings {
         List<PartitionEvidence> active =
                 all.stream().filter(PartitionEvidence::isActive).toList();
         add(findings, FindingCode.REPLICA_DIFFERS, active, one -> one.local().differences() > 0);
+        add(findings, FindingCode.UNVERIFIED, active, PartitionFindings::isUnverified);
         add(
                 findings,
                 FindingCode.UNDER_MIN_ISR,
@@ -72,6 +73,15 @@ final class PartitionFindings {
         // A stopped topic is an ordinary topic, which the operator may delete.
         return (partition.local().obstacle().isEmpty() || !partition.isActive())
                 && partition.state().name().equals(partition.desired().name());
+    }
+
+    /** After a recover, a diverged partition is MIRRORING until its last batch has been compared. */
+    private static boolean isUnverified(PartitionEvidence partition) {
+        Recorded recorded = partition.recorded();
+        return partition.local().unverified()
+                || (recorded != null
+                        && isAsDesired(partition)
+                        && recorded.memory().continuity().proof() != null);
     }
 
     private static boolean lacksConfirmation(PartitionEvidence partition) {

@@ -107,6 +107,7 @@ record RecordRules(long writtenMs) {
     /** The fields that are {@code @Nullable}. The annotation is not available at run time. */
     private static final Set<String> NULLABLE = Set.of(
             "ConfigOrigins.reversal",
+            "Continuity.proof",
             "Heartbeat.allowedAddresses",
             "Mirror.sourceClusterId",
             "MirrorTopic.rewind",

@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kmirrord.statemachine.Anchor;
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.OffsetGaps;
@@ -300,10 +301,13 @@ public final class StateCodec {
             memory.putIfAbsent("reversedStart", LongNode.valueOf(0));
             memory.putIfAbsent("highestSourceEpoch", IntNode.valueOf(-1));
             supply(memory, "offsetGaps", OffsetGaps.NONE);
+            supply(memory, "continuity", Continuity.NONE);
         }
         for (String pass : List.of("last", "running")) {
             if (value.path(pass) instanceof ObjectNode compared) {
                 compared.putIfAbsent("sourceOnly", LongNode.valueOf(0));
+                compared.putIfAbsent("keysTo", IntNode.valueOf(0));
+                compared.putIfAbsent("followUp", BooleanNode.FALSE);
             }
         }
         supplyConfigSync(value);

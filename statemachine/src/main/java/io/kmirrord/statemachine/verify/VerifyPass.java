@@ -21,6 +21,8 @@ import java.util.List;
  * @param problem why something was not compared, or is not yet; empty for nothing
  * @param endedMs wall clock, 0 while it is under way
  * @param sourceOnly offsets of the source below the log start offset of a replica, which cannot be compared
+ * @param keysTo the latest records were compared for the keys whose hash is below this, up to {@link #ALL_KEYS}
+ * @param followUp whether a suspicion is unresolved; if the pass has ended, it is repeated without a request
  */
 public record VerifyPass(
         long generation,
@@ -34,9 +36,13 @@ public record VerifyPass(
         List<CopyDifference> differences,
         String problem,
         long endedMs,
-        long sourceOnly) {
+        long sourceOnly,
+        int keysTo,
+        boolean followUp) {
     /** So that the record stays small. */
     public static final int MOST_LISTED = 20;
+    /** The end of the range of key hashes. */
+    public static final int ALL_KEYS = 1 << 30;
 
     public VerifyPass {
         differences = List.copyOf(differences);
@@ -45,12 +51,60 @@ public record VerifyPass(
 
     /** Returns a pass that has compared nothing yet. */
     public static VerifyPass begin(long generation, long sinceMs) {
-        return new VerifyPass(generation, sinceMs, -1, -1, -1, 0, 0, 0, List.of(), "", 0, 0);
+        return new VerifyPass(generation, sinceMs, -1, -1, -1, 0, 0, 0, List.of(), "", 0, 0, 0, false);
     }
 
     /** Returns whether everything was compared that it was to compare, without a difference. */
     public boolean isEqual() {
-        return endedMs > 0 && differing == 0 && problem.isEmpty();
+        return endedMs > 0 && differing == 0 && problem.isEmpty() && !lacksKeys();
+    }
+
+    /** Returns whether records were attributed to compaction without comparing all keys, as releases up to 0.4.0 do. */
+    public boolean lacksKeys() {
+        return excused > 0 && keysTo < ALL_KEYS;
+    }
+
+    /** Returns whether all offsets and keys of the in-sync replicas were compared. */
+    public boolean isComplete() {
+        return end >= 0 && to >= end && !lacksKeys();
+    }
+
+    /** Returns the pass after the keys with a hash below {@code hash} were compared. */
+    public VerifyPass withKeysTo(int hash) {
+        return new VerifyPass(
+                generation,
+                sinceMs,
+                from,
+                to,
+                end,
+                bytes,
+                excused,
+                differing,
+                differences,
+                problem,
+                endedMs,
+                sourceOnly,
+                hash,
+                followUp);
+    }
+
+    /** Returns the pass with the decision whether to repeat it. */
+    public VerifyPass withFollowUp(boolean needed) {
+        return new VerifyPass(
+                generation,
+                sinceMs,
+                from,
+                to,
+                end,
+                bytes,
+                excused,
+                differing,
+                differences,
+                problem,
+                endedMs,
+                sourceOnly,
+                keysTo,
+                needed);
     }
 
     /** Returns the pass with its bounds: from the later of {@code start} and what is compared already to {@code last}. */
@@ -67,13 +121,28 @@ public record VerifyPass(
                 differences,
                 problem,
                 endedMs,
-                sourceOnly);
+                sourceOnly,
+                keysTo,
+                followUp);
     }
 
     /** Returns the pass with the number of older offsets that only the source has. */
     public VerifyPass withSourceOnly(long offsets) {
         return new VerifyPass(
-                generation, sinceMs, from, to, end, bytes, excused, differing, differences, problem, endedMs, offsets);
+                generation,
+                sinceMs,
+                from,
+                to,
+                end,
+                bytes,
+                excused,
+                differing,
+                differences,
+                problem,
+                endedMs,
+                offsets,
+                keysTo,
+                followUp);
     }
 
     /**
@@ -109,7 +178,9 @@ public record VerifyPass(
                 all,
                 problem,
                 endedMs,
-                sourceOnly);
+                sourceOnly,
+                keysTo,
+                followUp);
     }
 
     private static int lastOf(List<CopyDifference> all, int nodeId) {
@@ -124,12 +195,38 @@ public record VerifyPass(
     /** Returns the pass with what keeps it from comparing; empty for nothing any more. */
     public VerifyPass hindered(String why) {
         return new VerifyPass(
-                generation, sinceMs, from, to, end, bytes, excused, differing, differences, why, endedMs, sourceOnly);
+                generation,
+                sinceMs,
+                from,
+                to,
+                end,
+                bytes,
+                excused,
+                differing,
+                differences,
+                why,
+                endedMs,
+                sourceOnly,
+                keysTo,
+                followUp);
     }
 
     /** Returns the pass at its end. */
     public VerifyPass ended(long nowMs) {
         return new VerifyPass(
-                generation, sinceMs, from, to, end, bytes, excused, differing, differences, problem, nowMs, sourceOnly);
+                generation,
+                sinceMs,
+                from,
+                to,
+                end,
+                bytes,
+                excused,
+                differing,
+                differences,
+                problem,
+                nowMs,
+                sourceOnly,
+                keysTo,
+                followUp);
     }
 }

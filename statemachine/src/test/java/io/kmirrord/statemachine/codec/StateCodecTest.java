@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.statemachine.Anchor;
+import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
@@ -80,7 +81,8 @@ final class StateCodecTest {
                 new Anchor(70, 58, 6),
                 59,
                 9,
-                new OffsetGaps(List.of(new OffsetGaps.Range(20, 1_020)), 2_000));
+                new OffsetGaps(List.of(new OffsetGaps.Range(20, 1_020)), 2_000),
+                new Continuity(new Continuity.Proof(60, 5, 12), 2_500, 40));
         Recorded failed = new Recorded(
                 new EffectId(3, 12, 7),
                 StateName.FAILED,

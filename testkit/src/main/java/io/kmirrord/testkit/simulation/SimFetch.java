@@ -138,7 +138,7 @@ final class SimFetch {
             }
         }
         if (source.end() < log.end()) {
-            report(daemon, new Event.SourceDiverged(id, Divergence.SHORTER, "ends at " + source.end()));
+            report(daemon, new Event.SourceDiverged(id, Divergence.SHORTER, "ends at " + source.end(), source.end()));
             fetcher.reported = true;
             return true;
         }
@@ -149,7 +149,9 @@ final class SimFetch {
         }
         EpochStart end = log.batches().isEmpty() ? null : source.endOffsetFor(log.lastEpoch());
         if (end != null && (end.epoch() != log.lastEpoch() || end.startOffset() < log.end())) {
-            report(daemon, new Event.SourceDiverged(id, Divergence.EPOCHS, "answers " + end));
+            report(
+                    daemon,
+                    new Event.SourceDiverged(id, Divergence.EPOCHS, "answers " + end, end.startOffset(), end.epoch()));
             fetcher.reported = true;
             return true;
         }
@@ -167,7 +169,13 @@ final class SimFetch {
         SimComparison compared = SimComparison.of(log, source, log.end());
         if (compared.tail() == Tail.DIFFERENT) {
             Divergence kind = compared.commonEnd() < 0 ? Divergence.SHORTER : Divergence.BATCHES;
-            report(daemon, new Event.SourceDiverged(fetcher.id, kind, "equal below " + compared.commonEnd()));
+            report(
+                    daemon,
+                    new Event.SourceDiverged(
+                            fetcher.id,
+                            kind,
+                            "equal below " + compared.commonEnd(),
+                            Math.max(compared.commonEnd(), 0)));
             fetcher.reported = true;
         }
         return fetcher.reported;

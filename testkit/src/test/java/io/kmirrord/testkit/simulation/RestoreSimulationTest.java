@@ -51,7 +51,7 @@ final class RestoreSimulationTest {
         Stepper trusting = (state, event, now) -> Machine.step(
                 state,
                 event instanceof Event.TailCompared compared
-                        ? new Event.TailCompared(compared.id(), Tail.EQUAL)
+                        ? new Event.TailCompared(compared.id(), Tail.EQUAL, Long.MAX_VALUE)
                         : event,
                 now);
         assertThat(IntStream.range(0, HISTORIES)

@@ -98,6 +98,7 @@ final class DriftWatchTest {
         VerifyPass pass = VerifyPass.begin(1, sinceMs)
                 .within(0, 9)
                 .advanced(9, 1, excused, differences)
+                .withKeysTo(VerifyPass.ALL_KEYS)
                 .ended(nowMs);
         state.put(
                 new RecordKey.Verification("m", ID, partition),
