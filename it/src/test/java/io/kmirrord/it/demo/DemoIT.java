@@ -34,6 +34,7 @@ final class DemoIT {
                 .toArray(String[]::new));
         assertThat(demo.exitCode()).as(demo.err() + demo.out()).isEqualTo(0);
 
+        requireOnlyScriptedWarnings(demo.err());
         var json = demo.json();
         assertThat(json.path("equal").asBoolean()).isTrue();
         // Of a trimmed topic some partitions are empty.
@@ -58,6 +59,16 @@ final class DemoIT {
                 .isEqualTo(story.path("acknowledged").asLong() - 12);
         assertThat(story.path("duplicates").asLong(-1)).isZero();
         assertThat(children()).isSubsetOf(before);
+    }
+
+    /** Only the failover has a reason to warn: the script has paused the mirror and killed the source. */
+    private static void requireOnlyScriptedWarnings(String progress) {
+        String[] parts = progress.split("demo: (killing|restarting) the source", -1);
+        assertThat(parts).hasSize(3);
+        assertThat(parts[0] + parts[2]).doesNotContainIgnoringCase("warn");
+        assertThat(parts[1]).contains("warning: PAUSED");
+        assertThat(parts[1].replaceAll("warning: (PAUSED|ROUND_FAILED|DISCOVERY_STALE) ", ""))
+                .doesNotContainIgnoringCase("warn");
     }
 
     /** Every living process that this JVM has started, directly or not. */

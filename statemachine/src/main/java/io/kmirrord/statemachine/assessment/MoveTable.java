@@ -170,10 +170,15 @@ public final class MoveTable {
                         .filter(one -> move == Move.FAILBACK || one.isActive() || one.state() == StateName.STOPPED)
                         .toList(),
                 all.coverage());
+        // Stopped topics are not synced. A round that failed during the source's outage was for the mirror's other
+        // topics.
+        boolean unsynced =
+                move == Move.FAILBACK && evidence.partitions().stream().noneMatch(PartitionEvidence::isActive);
         return Assessment.of(evidence, 0).findings().stream()
                 .flatMap(finding -> finding.code() == FindingCode.PARTITION_FAILED
                         ? failures(evidence)
                         : Stream.of(new Entry(finding, rule(finding, evidence))))
+                .filter(entry -> !(unsynced && entry.rule() == MoveRule.SYNC_FAILED))
                 .toList();
     }
 
