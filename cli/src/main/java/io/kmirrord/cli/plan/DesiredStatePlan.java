@@ -134,7 +134,10 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
         List<StateRecord> writes = new ArrayList<>(ofTopics.records());
         List<Goal> goals = ofTopics.goals();
         List<String> notes = new ArrayList<>(ofTopics.notes());
-        if (verb.stops() && patterns.isEmpty()) {
+        // The pending start of an end-drill would truncate the topics that this failover makes active.
+        boolean convertsDrill = (verb == DesiredStateVerb.FAILOVER || verb == DesiredStateVerb.STOP)
+                && goals.stream().map(Goal::topic).anyMatch(facts.drilled()::contains);
+        if (verb.stops() && (patterns.isEmpty() || convertsDrill)) {
             var withdrawn = OpenRequests.withdrawn(view, mirror);
             if (!withdrawn.isEmpty()) {
                 steps.add("withdraw " + Plural.of(withdrawn.size(), "pending start request"));

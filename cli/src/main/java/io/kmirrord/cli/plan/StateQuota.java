@@ -115,6 +115,16 @@ public record StateQuota(String mirror, long quota, long level, long backlog) {
         within(quota / 2);
     }
 
+    /** As {@link #requireForTeam} with a reserve, so that a team can end what it has started with the last of its share. */
+    public void requireWithReserve() {
+        within(quota * 3 / 4);
+    }
+
+    /** Returns whether the recent changes exceed a team's share. */
+    public boolean isUsedByTeam() {
+        return level > quota / 2;
+    }
+
     private void within(long limit) {
         if (backlog > BACKLOG_QUOTAS * limit) {
             throw CliError.STATE_QUOTA.with(

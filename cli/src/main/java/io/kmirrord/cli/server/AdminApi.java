@@ -13,6 +13,7 @@ import io.kmirrord.cli.plan.Operator;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.server.access.BroadAcls;
 import io.kmirrord.cli.server.access.Credentials;
+import io.kmirrord.cli.server.access.KnownCallers;
 import io.kmirrord.cli.server.access.LoginThrottle;
 import io.kmirrord.cli.server.access.Permissions;
 import io.kmirrord.cli.server.http.ApiRequest;
@@ -43,6 +44,8 @@ public final class AdminApi implements AutoCloseable {
     private final LoginThrottle logins;
     private final Slots requests = new Slots(HttpListener.MAX_REQUESTS, 4);
     private final Slots urgentRequests = new Slots(HttpListener.MAX_REQUESTS, 4);
+    private final Slots polls = new Slots(HttpListener.MAX_REQUESTS, 4);
+    private final KnownCallers known = new KnownCallers();
     private final BroadAcls broadAcls = new BroadAcls();
     private final Operations operations = new Operations();
     private final JsonNode openApi = OpenApi.document();
@@ -62,8 +65,15 @@ public final class AdminApi implements AutoCloseable {
         this.logins = new LoginThrottle(server.clock());
     }
 
-    /** Returns whether a request is part of a failover. Does not block. */
-    public static boolean isUrgent(ApiRequest request) {
+    /** Returns the slots for a request that has not been authenticated yet. Does not block. */
+    public HttpListener.Lane lane(ApiRequest request) {
+        if (!isUrgent(request)) {
+            return HttpListener.Lane.ORDINARY;
+        }
+        return known.contains(request) ? HttpListener.Lane.RESERVED : HttpListener.Lane.URGENT;
+    }
+
+    private static boolean isUrgent(ApiRequest request) {
         Route.Target target = Route.at(request.path()).get(request.method());
         // A dry run keeps its slot while it waits for the coordinator.
         return target != null
@@ -91,10 +101,14 @@ public final class AdminApi implements AutoCloseable {
             Optional<Credentials> credentials =
                     evaluation ? Optional.empty() : Optional.of(Credentials.of(request.header("authorization"), claim));
             try (Permissions caller = login(server.cluster(), request, credentials)) {
+                known.add(request);
                 principal = principal(credentials);
                 response = new Call(request, target, credentials, caller).limited();
             }
         } catch (CliException e) {
+            if (e.error() == CliError.API_UNAUTHENTICATED) {
+                known.remove(request);
+            }
             response = ApiResponse.of(e);
         }
         log(request, principal, request.method() + " " + target.path() + " " + response.status());
@@ -104,6 +118,7 @@ public final class AdminApi implements AutoCloseable {
     private Permissions login(Endpoint cluster, ApiRequest request, Optional<Credentials> credentials) {
         Supplier<Permissions> login = () -> kafka.open(config(cluster), credentials);
         return credentials
+                .filter(one -> !known.contains(request))
                 .map(one -> logins.attempt(cluster.name().orElse(""), request.address(), one, login))
                 .orElseGet(login);
     }
@@ -151,7 +166,7 @@ public final class AdminApi implements AutoCloseable {
         }
 
         ApiResponse limited() {
-            Slots slots = isUrgent(request) ? urgentRequests : requests;
+            Slots slots = target.route() == Route.OPERATION ? polls : isUrgent(request) ? urgentRequests : requests;
             if (!slots.take(principal)) {
                 throw slots.exhausted("requests", "principal");
             }
@@ -227,7 +242,7 @@ public final class AdminApi implements AutoCloseable {
                 }
             }
             Actions.Action action = new Actions(invocation(cluster), input).action(state);
-            if (!input.isQuery() && !input.isFailover()) {
+            if (!input.isQuery()) {
                 admission.requireQuota(state.get(), server.clock().millis());
             }
             return action;

@@ -7,6 +7,7 @@ import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.cli.server.http.Slots;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.kafka.Threads;
@@ -43,6 +44,9 @@ final class Operations implements AutoCloseable {
     private static final int MAX_RUNNING = 16;
     private static final int MAX_ENDED = 8;
     private static final Duration RENEWAL = Receipt.LEASE.dividedBy(6);
+
+    /** Short, because no server runs a claim whose write has timed out. The winner renews it immediately. */
+    private static final Duration CLAIM_LEASE = RENEWAL.multipliedBy(2);
 
     /** Apart from the others, which wait for their timeouts once the source is lost. */
     private final Slots failovers = new Slots(MAX_RUNNING, 4);
@@ -116,10 +120,7 @@ final class Operations implements AutoCloseable {
                 null,
                 false);
         Receipt receipt = new Receipt(
-                digest(input.canonical()),
-                input.quotesCoordinator(),
-                running,
-                stamp.nowMs() + Receipt.LEASE.toMillis());
+                digest(input.canonical()), input.quotesCoordinator(), running, stamp.nowMs() + CLAIM_LEASE.toMillis());
         Slots slots = input.isFailover() ? failovers : others;
         if (!slots.take(principal)) {
             throw slots.exhausted("operations", "principal");
@@ -169,10 +170,15 @@ final class Operations implements AutoCloseable {
                 renew();
                 result = await(threads.submit(() -> result(receipt.operation(), state, action)));
                 call.note(result.url() + " " + result.state());
-                boolean repeated = failover && before.equals(effects());
+                boolean repeated = failover && before.equals(effects()) && isFinal(result);
                 store(receipt.with(result), repeated);
                 if (repeated) {
-                    state.get().write(state.get().read(view -> RepeatedFailovers.tombstones(view, call.mirror())));
+                    state.get()
+                            .write(state.get()
+                                    .read(view -> RepeatedFailovers.tombstones(
+                                            view,
+                                            call.mirror(),
+                                            receipt.operation().by())));
                 }
             } catch (CliException e) {
                 call.note("warning: failed to store the result of " + result.url() + ": " + e.detail());
@@ -184,6 +190,16 @@ final class Operations implements AutoCloseable {
                 slots.release(result.by());
                 remember(receipt.with(result));
             }
+        }
+
+        /** The coordinator can still carry out a request that has timed out, so its receipt stays while the quota has room. */
+        private boolean isFinal(OperationReport result) {
+            return result.error() == null
+                    || result.error().exitCode() != ExitCode.TIMEOUT
+                    || state.get()
+                            .read(view -> StateQuota.of(
+                                    view, call.mirror(), call.clock().millis()))
+                            .isUsedByTeam();
         }
 
         private RepeatedFailovers.Effects effects() {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** No quota rejects a failover, so the records of those that changed nothing are bounded by removing the oldest. Pure. */
+/** No quota rejects a failover, so the records of those that changed nothing are bounded by removing each principal's oldest. Pure. */
 final class RepeatedFailovers {
     /** Marks the receipt of such a failover, among the details of its outcome. */
     static final String KEY = "api.repeated";
@@ -33,19 +33,20 @@ final class RepeatedFailovers {
 
     private RepeatedFailovers() {}
 
-    /** What a failover can change. */
+    /** The state that a failover can change. */
     record Effects(Map<String, StateView.DesiredTopic> topics, Set<String> drilled, int revision) {
         static Effects of(StateView view, String mirror) {
             return new Effects(view.topics(mirror), view.drilled(mirror), view.revision(mirror));
         }
     }
 
-    static List<StateRecord> tombstones(StateView view, String mirror) {
+    static List<StateRecord> tombstones(StateView view, String mirror, String principal) {
         Map<RecordKey.Operation, RecordValue.Operation> entries = view.operations(mirror);
         List<Repeat> repeats = new ArrayList<>();
         entries.forEach((key, entry) -> view.get(new RecordKey.OperationOutcome(mirror, key.operationId()))
                 .map(RecordValue.Outcome.class::cast)
-                .filter(outcome -> outcome.details().containsKey(KEY))
+                .filter(outcome ->
+                        outcome.details().containsKey(KEY) && entry.claimedBy().equals(principal))
                 .ifPresent(outcome ->
                         repeats.add(new Repeat(key.operationId(), entry.claimedBy(), entry.atMs(), outcome.atMs()))));
         List<Repeat> oldest = repeats.stream()

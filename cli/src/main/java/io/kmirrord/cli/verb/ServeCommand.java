@@ -95,7 +95,7 @@ final class ServeCommand extends ClusterVerb {
                         address,
                         key.map(file -> new HttpListener.Tls(certificate.orElseThrow(), file)),
                         proxies,
-                        AdminApi::isUrgent,
+                        api::lane,
                         api::handle)) {
             note("listening on " + (key.isPresent() ? "https://" : "http://")
                     + Utils.formatAddress(address.getHostString(), listener.port()));

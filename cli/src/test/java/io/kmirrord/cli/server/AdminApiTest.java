@@ -13,6 +13,8 @@ import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.server.http.ApiRequest;
+import io.kmirrord.cli.server.http.HttpListener;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -20,6 +22,8 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -321,6 +325,44 @@ final class AdminApiTest extends ApiFixture {
         assertThat(run("owner", "POST mirrors/west/verify {'stop':true}", "stop")
                         .text())
                 .contains("SUCCEEDED", "cancelled");
+        assertThat(cluster.state.view().openRequests("west", nowMs)).isEmpty();
+    }
+
+    private static ApiRequest poll(String secret, String address) {
+        String login = Base64.getEncoder().encodeToString(("admin:" + secret).getBytes(StandardCharsets.UTF_8));
+        return new ApiRequest(
+                "GET",
+                "/v1/mirrors/west/operations/none",
+                Map.of(),
+                Map.of("authorization", "Basic " + login),
+                "",
+                address);
+    }
+
+    @Test
+    void aKnownCallerPassesGuessesAtItsPasswordButIsStillAuthenticated() {
+        ApiRequest valid = poll("secret", "proxy");
+        assertThat(api.handle(valid).status()).isEqualTo(404);
+        assertThat(IntStream.range(0, 50)
+                        .map(guess -> api.handle(poll("x" + guess, "proxy")).status()))
+                .endsWith(429);
+
+        assertThat(api.handle(valid).status()).isEqualTo(404);
+        assertThat(api.lane(valid)).isEqualTo(HttpListener.Lane.RESERVED);
+        assertThat(api.lane(poll("secret", "elsewhere"))).isEqualTo(HttpListener.Lane.URGENT);
+        password = "changed";
+        assertThat(api.handle(valid).status()).isEqualTo(401);
+        assertThat(api.lane(valid)).isEqualTo(HttpListener.Lane.URGENT);
+    }
+
+    @Test
+    void aRealFailoverOfADrilledTopicWithdrawsThePendingEndOfTheDrill() {
+        run("owner", "POST mirrors/west/failover {'yes':true,'drill':true,'timeout':'1ms'}", "drill");
+        run("owner", "POST mirrors/west/end-drill {'yes':true,'timeout':'1ms'}", "end");
+        assertThat(cluster.state.view().openRequests("west", nowMs)).hasSize(1);
+
+        run("owner", "POST mirrors/west/failover {'yes':true,'topics':['orders'],'timeout':'1ms'}", "real");
+
         assertThat(cluster.state.view().openRequests("west", nowMs)).isEmpty();
     }
 }

@@ -58,6 +58,7 @@ abstract class ApiFixture {
 
     final FakeCluster cluster = new FakeCluster();
     final List<String> log = new CopyOnWriteArrayList<>();
+    String password = "secret";
     volatile long nowMs = FakeCluster.NOW_MS;
     AdminApi api = server();
 
@@ -114,6 +115,8 @@ abstract class ApiFixture {
                     return new Granted(
                             user.equals("admin"),
                             Optional.ofNullable(GRANTS.get(user))
+                                    .filter(names ->
+                                            caller.orElseThrow().secret().equals(password))
                                     .orElseThrow(() -> CliError.API_UNAUTHENTICATED.with("rejected")));
                 },
                 false,

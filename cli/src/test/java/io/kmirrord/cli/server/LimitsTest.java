@@ -4,6 +4,7 @@ package io.kmirrord.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -182,5 +183,37 @@ final class LimitsTest extends ApiFixture {
                 }
             }
         }
+    }
+
+    @Test
+    void aTeamsReserveAlsoLeavesRoomForTheOperators() {
+        stored(18);
+        assertThat(run("owner", "POST mirrors/west/verify {'stop':true}", "key").status())
+                .isEqualTo(202);
+        stored(26);
+        assertThat(send("owner", "POST mirrors/west/verify {'stop':true}").status())
+                .isEqualTo(429);
+        assertThat(cluster.run("config", "west", "--set", "nodes.ignored=3").exitCode())
+                .isZero();
+    }
+
+    @Test
+    void aStopCannotBeRewrittenWithoutEnd() {
+        stored(18);
+        IntStream.rangeClosed(1, 21)
+                .forEach(revision -> cluster.state.seed(new StateRecord(
+                        new RecordKey.MirrorTopic("west", "orders", Samples.GENERATION, revision, "old"),
+                        new RecordValue.MirrorTopic(Samples.id("orders"), Desired.STOPPED, false, false, nowMs))));
+        cluster.state.seed(Samples.failedUnder("west", "orders", 21, 9));
+        String failover = "POST mirrors/west/failover {'yes':true,'timeout':'1ms',";
+
+        assertThat(send("owner", "POST mirrors/west/recover").status()).isEqualTo(429);
+        assertThat(send("owner", failover + "'topics':['orders'],'offsetGap':0}")
+                        .status())
+                .isEqualTo(429);
+        assertThat(run("owner", failover + "'topics':['orders']}", "same").status())
+                .isEqualTo(202);
+        run("owner", failover + "'offsetGap':0}", "all");
+        assertThat(desired("salaries")).isEqualTo(Desired.STOPPED);
     }
 }

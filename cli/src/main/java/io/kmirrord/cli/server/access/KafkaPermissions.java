@@ -92,19 +92,21 @@ public final class KafkaPermissions implements Permissions {
         }
     }
 
-    /** Any error counts: under TLS 1.3, a client can see the rejected handshake as a mere disconnection. */
+    /** Any error that repeats counts: under TLS 1.3, a client can see the rejected handshake as a mere disconnection. */
     private static void requireNoCertificateNeeded(Map<String, Object> server) {
         Map<String, Object> client = Credentials.withoutCertificate(server);
         if (client.size() == server.size()) {
             return;
         }
         try (KafkaPermissions probe = new KafkaPermissions(client)) {
-            error(probe.admin.describeCluster().clusterId()).ifPresent(cause -> {
-                throw CliError.CANNOT_SERVE.withRemedy(
-                        CERTIFICATE_REMEDY,
-                        "the listener accepts no connection without the server's client certificate ("
-                                + cause.getClass().getSimpleName() + "), so no caller could authenticate");
-            });
+            error(probe.admin.describeCluster().clusterId())
+                    .flatMap(first -> error(probe.admin.describeCluster().clusterId()))
+                    .ifPresent(cause -> {
+                        throw CliError.CANNOT_SERVE.withRemedy(
+                                CERTIFICATE_REMEDY,
+                                "the listener accepts no connection without the server's client certificate ("
+                                        + cause.getClass().getSimpleName() + "), so no caller could authenticate");
+                    });
         }
     }
 

@@ -42,7 +42,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,12 +59,21 @@ public final class HttpListener implements AutoCloseable {
     private final Slots connections = new Slots(256, 64);
     private final Slots requests = new Slots(MAX_REQUESTS, MAX_REQUESTS / 2);
     private final Slots urgentRequests = new Slots(MAX_REQUESTS, MAX_REQUESTS / 2);
-    private final ExecutorService workers = Threads.pool("mirrorctl-request", 2 * MAX_REQUESTS);
+    private final Slots reservedRequests = new Slots(MAX_REQUESTS, MAX_REQUESTS);
+    private final ExecutorService workers = Threads.pool("mirrorctl-request", Lane.values().length * MAX_REQUESTS);
     private final TrustedProxies proxies;
-    private final Predicate<ApiRequest> urgent;
+    private final Function<ApiRequest, Lane> lanes;
     private final Function<ApiRequest, ApiResponse> handler;
     private final EventLoopGroup loop;
     private final Channel listening;
+
+    /** A kind of request, whose slots the other kinds cannot take. */
+    public enum Lane {
+        ORDINARY,
+        URGENT,
+        /** Urgent, and from a caller that has been authenticated before. */
+        RESERVED
+    }
 
     /** PEM files: a certificate chain, and its unencrypted PKCS #8 key. */
     public record Tls(Path certificate, Path key) {
@@ -86,7 +94,7 @@ public final class HttpListener implements AutoCloseable {
     /**
      * Starts to listen.
      *
-     * @param urgent whether a request has slots that the others cannot take; must not block
+     * @param lanes classifies a request; must not block
      * @param handler may block; called on several threads
      * @throws CliException CANNOT_SERVE
      */
@@ -94,11 +102,11 @@ public final class HttpListener implements AutoCloseable {
             InetSocketAddress address,
             Optional<Tls> tls,
             TrustedProxies proxies,
-            Predicate<ApiRequest> urgent,
+            Function<ApiRequest, Lane> lanes,
             Function<ApiRequest, ApiResponse> handler) {
         Optional<SslContext> ssl = tls.map(Tls::context);
         this.proxies = proxies;
-        this.urgent = urgent;
+        this.lanes = lanes;
         this.handler = handler;
         this.loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         ChannelFuture bound = new ServerBootstrap()
@@ -176,7 +184,11 @@ public final class HttpListener implements AutoCloseable {
             channel.config().setAutoRead(false);
             try {
                 ApiRequest request = decode(received, address);
-                Slots slots = urgent.test(request) ? urgentRequests : requests;
+                Slots slots = switch (lanes.apply(request)) {
+                    case ORDINARY -> requests;
+                    case URGENT -> urgentRequests;
+                    case RESERVED -> reservedRequests;
+                };
                 if (!slots.take(request.address())) {
                     throw slots.exhausted("requests", "address");
                 }

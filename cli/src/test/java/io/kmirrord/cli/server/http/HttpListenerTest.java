@@ -30,7 +30,11 @@ final class HttpListenerTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             Optional.empty(),
             new TrustedProxies(List.of("127.0.0.1", "10.1.0.0/16", "fd00::/8")),
-            request -> request.method().equals("POST"),
+            request -> switch (request.method()) {
+                case "POST" -> HttpListener.Lane.URGENT;
+                case "PUT" -> HttpListener.Lane.RESERVED;
+                default -> HttpListener.Lane.ORDINARY;
+            },
             request -> {
                 received.add(request);
                 entered.release();
@@ -79,7 +83,8 @@ final class HttpListenerTest {
         assertThat(read(send(GET))).startsWith("HTTP/1.1 429").contains("Retry-After: 1", "KM4010");
         running.add(send("POST /failover HTTP/1.1\r\n\r\n"));
         running.add(send("GET / HTTP/1.1\r\nX-Forwarded-For: 192.0.2.7\r\n\r\n"));
-        assertThat(entered.tryAcquire(2, 1, TimeUnit.MINUTES)).isTrue();
+        running.add(send("PUT / HTTP/1.1\r\n\r\n"));
+        assertThat(entered.tryAcquire(3, 1, TimeUnit.MINUTES)).isTrue();
 
         response.complete(ApiResponse.ok("done"));
         for (Socket socket : running) {
