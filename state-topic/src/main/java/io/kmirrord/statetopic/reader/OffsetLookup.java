@@ -11,12 +11,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * Asks for offsets of a topic that exists. A broker that lags behind the metadata, as right after the topic was made,
  * denies that it does, and Kafka's Admin client takes its word (PartitionLeaderStrategy): what was denied is requested
  * again until the deadline. Never blocks. Thread-safe.
+ *
+ * <p>A request that timed out is repeated too. When a log directory fails, the Admin client retries on the former leader, and only
+ * the timeout makes it look up the new one.
  */
 final class OffsetLookup {
     private final Function<Collection<Integer>, Map<Integer, CompletableFuture<Long>>> cluster;
@@ -52,7 +56,7 @@ final class OffsetLookup {
                         .map(requested -> requested.getValue().handle((offset, error) -> {
                             if (error == null) {
                                 promise(requested.getKey()).complete(offset);
-                            } else if (isDenied(error) && !deadline.passed()) {
+                            } else if (isRetried(error) && !deadline.passed()) {
                                 denied.add(requested.getKey());
                             } else {
                                 promise(requested.getKey()).completeExceptionally(error);
@@ -79,7 +83,8 @@ final class OffsetLookup {
         return answers.getOrDefault(partition, new CompletableFuture<>());
     }
 
-    private static boolean isDenied(Throwable error) {
-        return Problems.unwrap(error) instanceof UnknownTopicOrPartitionException;
+    private static boolean isRetried(Throwable error) {
+        Throwable cause = Problems.unwrap(error);
+        return cause instanceof UnknownTopicOrPartitionException || cause instanceof TimeoutException;
     }
 }

@@ -90,13 +90,17 @@ final class TopicMonitor {
 
     /** Asks for offsets that are below the HW; each partition answers, or fails, on its own. */
     Map<Integer, CompletableFuture<Long>> listOffsets(Collection<Integer> partitions, OffsetSpec spec) {
-        int timeoutMs = Math.toIntExact(config.timeout().toMillis());
+        Deadline deadline = Deadline.in(config.timeout());
         return new OffsetLookup(
-                        requested -> listOffsets(requested, spec, timeoutMs),
-                        partitions,
-                        Deadline.in(config.timeout()),
-                        PAUSE)
+                        requested -> listOffsets(requested, spec, attemptMs(deadline)), partitions, deadline, PAUSE)
                 .ask();
+    }
+
+    /** The first attempt is short, so that a stale leader is noticed soon. Later ones double, so that a slow broker can respond. */
+    private int attemptMs(Deadline deadline) {
+        long leftMs = deadline.left().toMillis();
+        long elapsedMs = config.timeout().toMillis() - leftMs;
+        return Math.toIntExact(Math.min(leftMs + 1, checkTimeoutMs + elapsedMs));
     }
 
     private Map<Integer, CompletableFuture<Long>> listOffsets(

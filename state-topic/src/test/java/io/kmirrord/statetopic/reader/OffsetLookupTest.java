@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,17 @@ class OffsetLookupTest {
         assertThat(answers.get(2)).isCompletedWithValue(102L);
         assertThat(asked).containsExactly(Set.of(0, 1, 2), Set.of(0, 2), Set.of(2));
         assertThat(paused).isEmpty();
+    }
+
+    @Test
+    void aRequestThatTimedOutIsRepeatedUntilTheDeadline() {
+        refusals.add(Map.of(1, new TimeoutException("the former leader's log directory is offline")));
+        Map<Integer, CompletableFuture<Long>> offsets = ask(Duration.ofMinutes(1));
+        paused.remove().run();
+        assertThat(offsets.get(1)).isCompletedWithValue(101L);
+
+        refusals.add(Map.of(1, new TimeoutException("no leader")));
+        assertThat(ask(Duration.ZERO).get(1)).isCompletedExceptionally();
     }
 
     @Test
