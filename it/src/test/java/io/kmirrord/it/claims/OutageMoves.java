@@ -195,9 +195,7 @@ final class OutageMoves {
                 .anyMatch(outage -> (outage.has(Trouble.DAEMON_KILLED)
                                 && isRejected(result)
                                 && result.out().contains("daemon"))
-                        || (outage.has(Trouble.FULL_DISK)
-                                && (result.out().contains("DISK_LOW")
-                                        || result.out().contains(outage.disk().toString()))));
+                        || (outage.has(Trouble.FULL_DISK) && waitsForDisk(result, outage)));
         if (excused) {
             outages.stream()
                     .filter(outage -> outage.has(Trouble.DAEMON_KILLED) || outage.has(Trouble.FULL_DISK))
@@ -205,6 +203,21 @@ final class OutageMoves {
         } else {
             fail(name, result);
         }
+    }
+
+    /** A full disk stops only the partitions that it leads. */
+    private static boolean waitsForDisk(Console result, ClusterOperator outage) {
+        List<String> waiting = outage.cluster().partitions().keySet().stream()
+                .filter(outage::isLedFromDisk)
+                .map(TopicPartition::toString)
+                .toList();
+        List<String> unfinished = unfinished(result).stream()
+                .map(row ->
+                        row.path("topic").asText() + "-" + row.path("partition").asInt())
+                .toList();
+        return unfinished.isEmpty()
+                ? waiting.stream().anyMatch(result.out()::contains)
+                : waiting.containsAll(unfinished);
     }
 
     private void fail(String name, Console result) {
