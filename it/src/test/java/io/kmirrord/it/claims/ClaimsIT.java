@@ -46,12 +46,16 @@ final class ClaimsIT {
 
     static Stream<Long> seeds() {
         Long minutes = Long.getLong("claims.minutes");
-        if (minutes == null) {
-            return Stream.of(System.getProperty("claims.seeds", SEEDS + "," + ADMIN_SEEDS + "," + OUTAGE_SEEDS)
-                            .split(","))
-                    .map(Long::valueOf)
-                    .sorted(Comparator.comparing(ClaimsIT::layout));
-        }
+        String pinned = minutes == null ? String.join(",", SEEDS, ADMIN_SEEDS, OUTAGE_SEEDS) : "";
+        Stream<Long> selected = Stream.of(
+                        System.getProperty("claims.seeds", pinned).split(","))
+                .filter(seed -> !seed.isEmpty())
+                .map(Long::valueOf)
+                .sorted(Comparator.comparing(ClaimsIT::layout));
+        return minutes == null ? selected : Stream.concat(selected, newSeeds(minutes));
+    }
+
+    private static Stream<Long> newSeeds(long minutes) {
         long deadline = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
         SplittableRandom random = new SplittableRandom();
         String selected = System.getProperty("claims.layouts");
