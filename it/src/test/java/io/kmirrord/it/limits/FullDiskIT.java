@@ -14,6 +14,7 @@ import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
+import java.io.File;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -54,8 +55,7 @@ final class FullDiskIT {
     static void start() {
         volume = CLUSTERS.manage(SmallVolume.mount(
                 CLUSTERS.dir().resolve("destination/node-3/data-0").toAbsolutePath(), AMPLE));
-        KafkaClusterBuilder destination =
-                Sites.destination().property("min.insync.replicas", "2").property("replica.lag.time.max.ms", "10000");
+        KafkaClusterBuilder destination = Sites.destination().property("min.insync.replicas", "2");
         fixture = CLUSTERS.both(
                 () -> CLUSTERS.start("source", Sites.oneBroker()),
                 () -> CLUSTERS.manage(Site.withBridges(
@@ -132,6 +132,25 @@ final class FullDiskIT {
 
         failOver("needed");
 
+        assertThat(volume.freeBytes()).isBetween(FLOOR / 2, FLOOR - MIB / 2);
+    }
+
+    @Test
+    void aFailoverDoesNotWaitForTheFollowerToLeaveTheIsr() {
+        List<TopicPartition> followed = mirror("prompt").subList(0, 1);
+        TopicPartition partition = followed.get(0);
+        File segment = fixture.destinationLeader(partition)
+                .logDirs()
+                .get(0)
+                .resolve(partition + "/" + "0".repeat(20) + ".log")
+                .toFile();
+        volume.leaveFree(FLOOR);
+        write(followed, MIB);
+        await(() -> segment.length() > MIB / 2);
+
+        failOver("prompt");
+
+        awaitInSync(followed, 3);
         assertThat(volume.freeBytes()).isBetween(FLOOR / 2, FLOOR - MIB / 2);
     }
 

@@ -13,6 +13,8 @@ import io.kmirrord.daemon.sync.groups.Brokers;
 import io.kmirrord.daemon.sync.groups.NetworkBrokers;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.MirrorReports;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Threads;
@@ -22,12 +24,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeLogDirsRequest;
 import org.apache.kafka.common.requests.DescribeLogDirsResponse;
@@ -43,7 +46,7 @@ public final class DiskWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    private record Directory(String name, long totalBytes, LowDisk disk) {}
+    private static final String ON_BROKER = " on broker ";
 
     private final CoordinatorParts parts;
     private final Admin admin;
@@ -51,9 +54,7 @@ public final class DiskWatch implements AutoCloseable {
     private final Supplier<Set<String>> mirrors;
     private final Thread thread;
 
-    /** The last response of each running broker. Confined to the thread, like the connections. */
-    private final Map<String, List<Directory>> low = new TreeMap<>();
-
+    /** Confined to the thread. */
     private @Nullable Brokers connections;
 
     /**
@@ -102,7 +103,6 @@ public final class DiskWatch implements AutoCloseable {
             connections.close();
             connections = null;
         }
-        low.clear();
     }
 
     private void check() {
@@ -123,40 +123,55 @@ public final class DiskWatch implements AutoCloseable {
         if (connections == null) {
             connections = new NetworkBrokers(client, "kmirrord-disks-" + parts.nodeId(), running);
         }
+        Map<String, DescribeLogDirsResponseData> responses = new HashMap<>();
         connections
                 .exchange(calls, 1)
-                .forEach((broker, response) -> low.put(broker, read(broker, (DescribeLogDirsResponse) response)));
-        low.keySet().retainAll(calls.keySet());
-        mirrors.get().forEach(this::report);
+                .forEach((broker, response) -> responses.put(broker, ((DescribeLogDirsResponse) response).data()));
+        mirrors.get().forEach(mirror -> report(mirror, calls.keySet(), responses));
+        responses
+                .values()
+                .forEach(response -> Errors.forCode(response.errorCode()).maybeThrow());
     }
 
-    private static List<Directory> read(String broker, DescribeLogDirsResponse response) {
-        Errors.forCode(response.data().errorCode()).maybeThrow();
-        return response.data().results().stream()
-                .flatMap(dir -> dir.unknownTaggedFields().stream()
-                        .filter(field -> field.tag() == LowDisk.TAG)
-                        .map(field -> new Directory(
-                                dir.logDir() + " on broker " + broker, dir.totalBytes(), LowDisk.parse(field.data()))))
+    private void report(String mirror, Set<String> running, Map<String, DescribeLogDirsResponseData> responses) {
+        Map<RecordKey.SyncReport, RecordValue.SyncReport> before =
+                Calls.await(() -> parts.topic().read(view -> SyncReports.of(view, mirror, MirrorReports.DISKS)));
+        List<Skipped> reported = before.values().stream()
+                .flatMap(report -> report.skipped().stream())
+                .distinct()
+                .toList();
+        MirrorState state = new MirrorState(parts.topic(), parts.writer(), mirror, parts.nodeId(), parts.nowMs());
+        new ReportWriter(state, MirrorReports.DISKS).skipped(before, items(mirror, running, responses, reported));
+    }
+
+    /** Returns the new report. A running broker without a usable response keeps its reported items. Pure. */
+    static List<Skipped> items(
+            String mirror,
+            Set<String> running,
+            Map<String, DescribeLogDirsResponseData> responses,
+            List<Skipped> reported) {
+        return running.stream()
+                .sorted()
+                .flatMap(broker -> {
+                    DescribeLogDirsResponseData response = responses.get(broker);
+                    return response == null || response.errorCode() != Errors.NONE.code()
+                            ? reported.stream().filter(item -> item.name().endsWith(ON_BROKER + broker))
+                            : response.results().stream().flatMap(dir -> ifLow(mirror, broker, dir));
+                })
                 .toList();
     }
 
     /** Without the free bytes, which would cause a new record in each round. */
-    private void report(String mirror) {
-        List<Skipped> found = low.values().stream()
-                .flatMap(List::stream)
-                .filter(dir -> dir.disk().mirrors().contains(mirror))
-                .map(dir -> new Skipped(
+    private static Stream<Skipped> ifLow(
+            String mirror, String broker, DescribeLogDirsResponseData.DescribeLogDirsResult dir) {
+        return dir.unknownTaggedFields().stream()
+                .filter(field -> field.tag() == LowDisk.TAG)
+                .map(field -> LowDisk.parse(field.data()))
+                .filter(disk -> disk.mirrors().contains(mirror))
+                .map(disk -> new Skipped(
                         "directory",
-                        dir.name(),
+                        dir.logDir() + ON_BROKER + broker,
                         FindingCode.DISK_LOW.name(),
-                        "has reached disk.floor.bytes (" + dir.disk().floorBytes() + " of " + dir.totalBytes()
-                                + " bytes)"))
-                .toList();
-        MirrorState state = new MirrorState(parts.topic(), parts.writer(), mirror, parts.nodeId(), parts.nowMs());
-        new ReportWriter(state, MirrorReports.DISKS)
-                .skipped(
-                        Calls.await(
-                                () -> parts.topic().read(view -> SyncReports.of(view, mirror, MirrorReports.DISKS))),
-                        found);
+                        "has reached disk.floor.bytes (" + disk.floorBytes() + " of " + dir.totalBytes() + " bytes)"));
     }
 }

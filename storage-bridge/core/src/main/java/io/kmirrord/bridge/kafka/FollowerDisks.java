@@ -86,18 +86,18 @@ final class FollowerDisks {
         return node.fences().entry(log.topicId().orElse(Uuid.ZERO_UUID));
     }
 
-    /** A failover matters more than the floor. */
+    /** A failover matters more than the floor. It waits for every in-sync replica, and for the minimum ISR. */
     private DiskSpace.Level level(UnifiedLog log) {
         int number = log.topicPartition().partition();
         FenceEntry fence = fenceOf(log);
-        if (fence == null || fence.phaseOf(number).compareTo(Phase.STOPPING) < 0) {
+        if (fence == null || (fence.stopEpoch() < 0 && fence.phaseOf(number).compareTo(Phase.STOPPING) < 0)) {
             return DiskSpace.Level.FOLLOWER;
         }
         PartitionRegistration state =
                 node.fences().topics().getPartition(log.topicId().orElse(Uuid.ZERO_UUID), number);
         boolean needed = state != null
-                && Arrays.stream(state.isr).filter(id -> id != node.nodeId()).count()
-                        < Math.min(log.config().minInSyncReplicas, state.replicas.length);
+                && (Arrays.stream(state.isr).anyMatch(id -> id == node.nodeId())
+                        || state.isr.length < Math.min(log.config().minInSyncReplicas, state.replicas.length));
         return needed ? DiskSpace.Level.NEEDED_FOLLOWER : DiskSpace.Level.FOLLOWER;
     }
 
