@@ -39,10 +39,11 @@ final class ClientAdvice {
         @Advice.OnMethodEnter(suppress = Throwable.class)
         @SuppressWarnings("UnusedVariable")
         static void enter(
+                @Advice.Argument(0) String transactionalId,
                 @Advice.Argument(1) long producerId,
                 @Advice.Argument(3) Object result,
                 @Advice.Argument(value = 5, readOnly = false, typing = Assigner.Typing.DYNAMIC) Object callback) {
-            callback = Hooks.beforeEndTransaction(producerId, result, callback);
+            callback = Hooks.beforeEndTransaction(transactionalId, producerId, result, callback);
         }
     }
 

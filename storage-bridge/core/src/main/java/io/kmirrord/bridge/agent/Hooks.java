@@ -69,9 +69,9 @@ public final class Hooks {
     }
 
     /** Returns the callback for the coordinator's response. */
-    public static Object beforeEndTransaction(long producerId, Object result, Object callback) {
+    public static Object beforeEndTransaction(String transactionalId, long producerId, Object result, Object callback) {
         try {
-            return target.beforeEndTransaction(producerId, result, callback);
+            return target.beforeEndTransaction(transactionalId, producerId, result, callback);
         } catch (Throwable t) {
             failed("handleEndTransaction", t);
             return callback;

@@ -85,7 +85,7 @@ public final class BrokerHooks implements HookTarget {
                 node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()), rejected);
         this.moved = new MovedClients(node.fences(), node.line().clients(), node::movable);
         this.disks = new FollowerDisks(node);
-        this.commits = new MovedCommits(node.fences());
+        this.commits = new MovedCommits(node.fences(), new MirroredProducers(node));
     }
 
     @Override
@@ -118,9 +118,10 @@ public final class BrokerHooks implements HookTarget {
 
     @Override
     @SuppressWarnings("unchecked") // the type that handleEndTransaction declares
-    public Object beforeEndTransaction(long producerId, Object result, Object callback) {
+    public Object beforeEndTransaction(String transactionalId, long producerId, Object result, Object callback) {
         return commits.responder(
-                producerId, (TransactionResult) result, (Function3<Errors, Object, Object, BoxedUnit>) callback);
+                transactionalId, producerId, (TransactionResult) result, (Function3<Errors, Object, Object, BoxedUnit>)
+                        callback);
     }
 
     @Override

@@ -36,7 +36,7 @@ public interface HookTarget {
      * @param result the TransactionResult
      * @param callback scala Function3 that takes the error, the producer id and the epoch
      */
-    default Object beforeEndTransaction(long producerId, Object result, Object callback) {
+    default Object beforeEndTransaction(String transactionalId, long producerId, Object result, Object callback) {
         return callback;
     }
 

@@ -1,8 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TransactionResult;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.Function3;
 import scala.runtime.BoxedUnit;
 
@@ -12,12 +18,28 @@ import scala.runtime.BoxedUnit;
  * <p>A restored Flink sink repeats the commits in its checkpoint. It restarts indefinitely on Kafka's
  * INVALID_PRODUCER_ID_MAPPING, but logs PRODUCER_FENCED and continues. The response is never a success, because this
  * coordinator cannot know whether the transaction was committed and replicated.
+ *
+ * <p>EndTxn names no topics. Once any mirror partition is open, a transaction therefore counts as moved unless this broker has
+ * evidence to the contrary.
  */
 final class MovedCommits {
-    private final FenceView fences;
+    static final int MAX_LOCAL_PRODUCERS = 10_000;
 
-    MovedCommits(FenceView fences) {
+    private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.fence");
+
+    /** Every cluster allocates the ids below this one until its first mirror, so they do not identify a cluster. */
+    private static final long FIRST_RESERVED_ID = 1L << 40;
+
+    private final FenceView fences;
+    private final LongPredicate stillMirrored;
+
+    /** The hash of the transactional id by producer id, least recently used first. A client chooses the length of the id. */
+    private final Map<Long, Integer> local = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** @param stillMirrored whether a producer id is known to write to a partition that is still fenced */
+    MovedCommits(FenceView fences, LongPredicate stillMirrored) {
         this.fences = fences;
+        this.stillMirrored = stillMirrored;
     }
 
     /**
@@ -25,15 +47,46 @@ final class MovedCommits {
      * before the first mirror also has an id outside this cluster's range.
      */
     Function3<Errors, Object, Object, BoxedUnit> responder(
-            long producerId, TransactionResult result, Function3<Errors, Object, Object, BoxedUnit> callback) {
-        if (result != TransactionResult.COMMIT || !fences.isFromElsewhere(producerId)) {
+            String transactionalId,
+            long producerId,
+            TransactionResult result,
+            Function3<Errors, Object, Object, BoxedUnit> callback) {
+        if (result != TransactionResult.COMMIT
+                || (producerId >= FIRST_RESERVED_ID && !fences.isFromElsewhere(producerId))) {
             return callback;
         }
-        return (error, id, epoch) -> callback.apply(replace(error), id, epoch);
+        int idHash = transactionalId.hashCode();
+        return (error, id, epoch) -> {
+            if (error == Errors.NONE) {
+                rememberLocal(producerId, idHash);
+            }
+            boolean moved = error == Errors.INVALID_PRODUCER_ID_MAPPING && hasMoved(producerId, idHash);
+            return callback.apply(moved ? Errors.PRODUCER_FENCED : error, id, epoch);
+        };
     }
 
-    /** Before a stop, the transaction can still be committed on the source, so the application must not give it up. */
-    private Errors replace(Errors error) {
-        return error == Errors.INVALID_PRODUCER_ID_MAPPING && fences.anyOpened() ? Errors.PRODUCER_FENCED : error;
+    /** Before its topics stop, the transaction can still be committed on the source, so the application must not give it up. */
+    private boolean hasMoved(long producerId, int idHash) {
+        try {
+            return fences.isFromElsewhere(producerId)
+                    && fences.anyOpened()
+                    && !isLocal(producerId, idHash)
+                    && !stillMirrored.test(producerId);
+        } catch (RuntimeException e) {
+            // The callback runs outside the guard of the hooks, and the client must get a response.
+            LOG.error("cannot look up producer id {}; its commit gets Kafka's own error", producerId, e);
+            return false;
+        }
+    }
+
+    private synchronized void rememberLocal(long producerId, int idHash) {
+        local.put(producerId, idHash);
+        if (local.size() > MAX_LOCAL_PRODUCERS) {
+            local.remove(local.keySet().iterator().next());
+        }
+    }
+
+    private synchronized boolean isLocal(long producerId, int idHash) {
+        return Objects.equals(local.get(producerId), idHash);
     }
 }

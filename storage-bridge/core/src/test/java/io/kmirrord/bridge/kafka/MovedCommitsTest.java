@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.Fence;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.metadata.ConfigRecord;
@@ -29,6 +31,9 @@ final class MovedCommitsTest {
     private static final Errors UNKNOWN = Errors.INVALID_PRODUCER_ID_MAPPING;
 
     private final FenceView fences = new FenceView();
+    private LongPredicate stillMirrored = producerId -> false;
+    private final MovedCommits commits = new MovedCommits(fences, producerId -> stillMirrored.test(producerId));
+    private String transactionalId = "sink";
 
     private void fence(Uuid topicId, String text) {
         MetadataDelta delta =
@@ -45,8 +50,7 @@ final class MovedCommitsTest {
 
     private void require(long producerId, TransactionResult result, Errors ofKafka, Errors expected) {
         List<Object> response = new ArrayList<>();
-        new MovedCommits(fences)
-                .responder(producerId, result, (error, id, epoch) -> {
+        commits.responder(transactionalId, producerId, result, (error, id, epoch) -> {
                     response.addAll(List.of(error, id, epoch));
                     return BoxedUnit.UNIT;
                 })
@@ -58,7 +62,7 @@ final class MovedCommitsTest {
     @ValueSource(strings = {STOPPED, "v1;west;1;STOPPING;9;1=STOPPED"})
     void afterAStopOnlyTheUnknownMappingIsReplaced(String text) {
         fence(TOPIC, text);
-        for (Errors error : Errors.values()) {
+        for (Errors error : EnumSet.complementOf(EnumSet.of(Errors.NONE))) {
             require(MOVED, TransactionResult.COMMIT, error, error == UNKNOWN ? Errors.PRODUCER_FENCED : error);
         }
     }
@@ -75,6 +79,42 @@ final class MovedCommitsTest {
     void aStandbyKeepsKafkasError(String text) {
         fence(TOPIC, text);
         require(MOVED, TransactionResult.COMMIT, UNKNOWN, UNKNOWN);
+    }
+
+    @Test
+    void aProducerOfATopicThatIsStillMirroredKeepsKafkasError() {
+        fence(TOPIC, STOPPED);
+        stillMirrored = producerId -> producerId == MOVED;
+        require(MOVED, TransactionResult.COMMIT, UNKNOWN, UNKNOWN);
+        require(MOVED + 1, TransactionResult.COMMIT, UNKNOWN, Errors.PRODUCER_FENCED);
+    }
+
+    @Test
+    void aFailedLookupKeepsKafkasError() {
+        fence(TOPIC, STOPPED);
+        stillMirrored = producerId -> {
+            throw new IllegalStateException("injected");
+        };
+        require(MOVED, TransactionResult.COMMIT, UNKNOWN, UNKNOWN);
+    }
+
+    @Test
+    void anExpiredLocalIdDiffersFromAMovedOneWithTheSameProducerId() {
+        require(MOVED, TransactionResult.COMMIT, Errors.NONE, Errors.NONE);
+        fence(TOPIC, STOPPED);
+        require(MOVED, TransactionResult.COMMIT, UNKNOWN, UNKNOWN);
+        transactionalId = "of-the-source";
+        require(MOVED, TransactionResult.COMMIT, UNKNOWN, Errors.PRODUCER_FENCED);
+    }
+
+    @Test
+    void onlyTheLatestLocalProducersAreRemembered() {
+        fence(TOPIC, STOPPED);
+        for (long producerId = 0; producerId <= MovedCommits.MAX_LOCAL_PRODUCERS; producerId++) {
+            require(producerId, TransactionResult.COMMIT, Errors.NONE, Errors.NONE);
+        }
+        require(0, TransactionResult.COMMIT, UNKNOWN, Errors.PRODUCER_FENCED);
+        require(1, TransactionResult.COMMIT, UNKNOWN, UNKNOWN);
     }
 
     @Test
