@@ -28,8 +28,17 @@ import java.util.stream.Stream;
  */
 public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
     /** Loss that the operator has to agree to. */
-    public static final String FORGETS =
+    private static final String FORGETS =
             "discards the offsets at which its topics stopped: a later failback must replicate them in full";
+
+    private static final String BALANCERS =
+            "warning: without this mirror, a load balancer cannot learn that this cluster is active, and may reject clients"
+                    + " or send them to the former source; if one follows these topics, pin it to the active cluster";
+
+    /** Returns what the operator is asked to confirm. */
+    public static String effect(Plan decided) {
+        return decided.notes().contains(BALANCERS) ? FORGETS + System.lineSeparator() + BALANCERS : FORGETS;
+    }
 
     /**
      * Decides.
@@ -84,15 +93,21 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
                 List.of("delete mirror " + mirror),
                 records,
                 List.of(),
-                Stream.concat(notes(facts.topics().size()).stream(), RpoEffects.closing(view, mirror, limited).stream())
+                Stream.concat(notes(facts).stream(), RpoEffects.closing(view, mirror, limited).stream())
                         .toList());
     }
 
-    private static List<String> notes(int topics) {
+    private static List<String> notes(MirrorSnapshot facts) {
+        int topics = facts.topics().size();
         var kept = topics == 0
                 ? "no topics are affected"
                 : Plural.of(topics, "topic remains", "topics remain") + " unchanged on the destination";
-        return topics == 0 ? List.of(kept) : List.of(kept, FORGETS);
+        if (topics == 0) {
+            return List.of(kept);
+        }
+        // A drill does not make this cluster the active one.
+        boolean drill = facts.drilled().containsAll(facts.topics().keySet());
+        return drill ? List.of(kept, FORGETS) : List.of(kept, FORGETS, BALANCERS);
     }
 
     private boolean isStopped(MirrorSnapshot facts, StateView.DesiredTopic desired) {

@@ -88,8 +88,8 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
                 view -> MirrorSnapshot.of(view, call.mirror()).topics().keySet());
         var plan = new DeletePlan(call.mirror(), destination.topics(names));
         if (!change.dryRun()) {
-            destination.readToEnd(view -> plan.decide(view, stamp));
-            consent.ask(call, "delete", destination, DeletePlan.FORGETS);
+            String effect = DeletePlan.effect(destination.readToEnd(view -> plan.decide(view, stamp)));
+            consent.ask(call, "delete", destination, effect);
         }
         return new Change(call, change, "delete", call.mirror(), stamp)
                 .run(destination, view -> plan.decide(view, stamp));
