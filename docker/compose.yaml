@@ -177,8 +177,11 @@ services:
   kafka:
     image: haproxy:2.8.32@sha256:da3a992b30200e7e6e437c3efb6664d20e0fdfe4d37c29c3bdbb8b4dd6d1d247
     restart: unless-stopped
+    environment:
+      KMIRRORD_STATE_DIR: /tmp
     volumes:
       - ../deploy/haproxy/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro
+      - ../deploy/haproxy/kmirrord.lua:/usr/share/kmirrord/haproxy/kmirrord.lua:ro
 
   producer:
     <<: *client

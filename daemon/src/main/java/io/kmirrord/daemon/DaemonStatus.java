@@ -11,6 +11,7 @@ import io.kmirrord.daemon.partition.NodeWatch;
 import io.kmirrord.daemon.verify.VerifyFigures;
 import io.kmirrord.daemon.writable.Activities;
 import io.kmirrord.daemon.writable.Activity;
+import io.kmirrord.daemon.writable.MirrorSelector;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.protocol.security.ClientCertificate;
 import io.kmirrord.statemachine.PartitionId;
@@ -78,7 +79,7 @@ final class DaemonStatus implements MetricsSource {
     }
 
     @Override
-    public CompletableFuture<Activity> activity(String mirror) {
+    public CompletableFuture<Activity> activity(MirrorSelector mirror) {
         Activities present = activities;
         if (present != null) {
             return present.of(mirror);

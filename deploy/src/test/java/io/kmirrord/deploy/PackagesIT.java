@@ -44,6 +44,7 @@ final class PackagesIT {
                 "etc/example.properties",
                 "grafana/overview.json",
                 "haproxy/haproxy.cfg",
+                "haproxy/kmirrord.lua",
                 "prometheus/kmirrord.rules.yml")) {
             assertThat(root.resolve(file)).isRegularFile();
         }

@@ -33,13 +33,16 @@ public record Activities(
     }
 
     /** Does not block. Fails if the state topic or the bridge is unusable, because an outdated role would move clients. */
-    public CompletableFuture<Activity> of(String mirror) {
+    public CompletableFuture<Activity> of(MirrorSelector selector) {
         Health health = topic.health();
         if (!health.isHealthy()) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("state topic not healthy: " + health.text()));
         }
-        return topic.read(view -> new Topics(List.copyOf(view.topics(mirror).values()), view.drilled(mirror)))
+        return topic.read(view -> selector.in(view)
+                        .map(mirror ->
+                                new Topics(List.copyOf(view.topics(mirror).values()), view.drilled(mirror)))
+                        .orElseGet(() -> new Topics(List.of(), Set.of())))
                 .thenCompose(this::judgeExisting);
     }
 

@@ -7,16 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Committed;
+import io.kmirrord.it.fixture.HaProxy;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.ClientListener;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
-import io.kmirrord.testkit.process.FreePorts;
 import io.kmirrord.testkit.process.Poll;
-import io.kmirrord.testkit.process.ProcessSpec;
-import io.kmirrord.testkit.process.SupervisedProcess;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -25,7 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -45,7 +43,13 @@ final class LoadBalancerIT {
     static final Clusters CLUSTERS = new Clusters();
 
     private final TwoSites sites = TwoSites.start(CLUSTERS, KafkaCluster.builder(), KafkaCluster.builder());
-    private final int port = FreePorts.pick(1, new Random()).get(0);
+    private final HaProxy proxy;
+    private final HaProxy released;
+
+    LoadBalancerIT() throws IOException {
+        proxy = haproxy("shipped");
+        released = haproxy("released");
+    }
 
     @Test
     void clientsFollowASwitchoverAndAFailoverAndNeverReturnToTheLostCluster() throws IOException {
@@ -53,7 +57,8 @@ final class LoadBalancerIT {
         Records.create(sites.cluster("west"), "app-retired", 1, 1);
         sites.mirror("app-.*");
         retire("app-retired");
-        SupervisedProcess proxy = CLUSTERS.manage(SupervisedProcess.start(haproxy()));
+        proxy.configure(addresses()).start();
+        released.startAsReleased(addresses());
         Application producer = start(Client.JAVA_PRODUCER);
         Application consumer = start(Client.JAVA_CLASSIC);
         awaitTraffic(consumer);
@@ -62,6 +67,10 @@ final class LoadBalancerIT {
         sites.run(ExitCode.OK, TwoSites.switchoverTo("east") + " --move-listener " + ClientListener.NAME);
         awaitTraffic(consumer);
         assertThat(List.of(status("west"), status("east"))).containsExactly(503, 200);
+        String east = clusterId(sites.clientAddress("east"));
+        await("the configuration of 0.4.0 follows too")
+                .atMost(PATIENCE)
+                .until(() -> clusterId(released.bootstrap(Fleet.INPUT)).equals(east));
         List<Long> replicated = producer.values();
         await("west has the acknowledged records").atMost(PATIENCE).until(() -> onWest().containsAll(replicated));
 
@@ -71,7 +80,7 @@ final class LoadBalancerIT {
         sites.run(ExitCode.OK, "--cluster west failover east --yes");
         awaitTraffic(consumer);
 
-        theReturningClusterGetsNoClient(proxy);
+        theReturningClusterGetsNoClient();
         awaitTraffic(consumer);
         producer.close();
         List<Long> stored = onWest();
@@ -85,7 +94,7 @@ final class LoadBalancerIT {
                 .until(() -> consumer.values().containsAll(stored));
     }
 
-    private void theReturningClusterGetsNoClient(SupervisedProcess proxy) {
+    private void theReturningClusterGetsNoClient() throws IOException {
         String west = clusterId(sites.clientAddress("west"));
         daemon("west").kill();
         daemon("east").start();
@@ -98,13 +107,23 @@ final class LoadBalancerIT {
                 .as("the address leaves west while its daemon is down")
                 .isFalse();
 
-        proxy.kill();
-        CLUSTERS.manage(SupervisedProcess.start(proxy.spec()));
-        assertThatThrownBy(() -> clusterId(bootstrap(), SEVERAL_CHECKS))
+        assertThat(clusterId(released.bootstrap(Fleet.INPUT))).isEqualTo(west);
+
+        proxy.close();
+        proxy.start();
+        assertThat(clusterId(bootstrap())).as("after a restart").isEqualTo(west);
+
+        HaProxy added = haproxy("added").configure(addresses());
+        added.start();
+        assertThatThrownBy(() -> clusterId(added.bootstrap(Fleet.INPUT), SEVERAL_CHECKS))
                 .as("a new HAProxy that has heard only east")
                 .hasCauseInstanceOf(TimeoutException.class);
         daemon("west").start();
-        assertThat(clusterId(bootstrap())).isEqualTo(west);
+        assertThat(clusterId(added.bootstrap(Fleet.INPUT))).isEqualTo(west);
+    }
+
+    private static HaProxy haproxy(String name) throws IOException {
+        return CLUSTERS.manage(new HaProxy(CLUSTERS.dir().resolve("haproxy-" + name), Fleet.INPUT));
     }
 
     /** Leaves a fence that never opens. */
@@ -122,29 +141,17 @@ final class LoadBalancerIT {
         sites.run(ExitCode.OK, "--cluster east stop west --yes --topics " + topic);
     }
 
-    /** Only the addresses differ from the shipped file. */
-    private ProcessSpec haproxy() throws IOException {
-        String config = Files.readString(Path.of("../deploy/haproxy/haproxy.cfg"))
-                .replace("bind :9092", "bind " + bootstrap())
-                .replaceAll(" *server east-[23] .*\n", "")
-                .replace("parse-resolv-conf", "nameserver unused 127.0.0.1:" + port);
-        for (String cluster : List.of("west", "east")) {
-            config = config.replace(cluster + "-1:9092", sites.clientAddress(cluster))
-                    .replace(
-                            cluster + "-1-kmirrord:9464",
-                            daemon(cluster).httpAddress().orElseThrow());
-        }
-        Path file = Files.writeString(CLUSTERS.dir().resolve("haproxy.cfg"), config);
-        return new ProcessSpec(
-                "haproxy",
-                List.of("/usr/sbin/haproxy", "-db", "-f", file.toString()),
-                Map.of(),
-                CLUSTERS.dir(),
-                CLUSTERS.dir().resolve("haproxy.log"));
+    private List<HaProxy.Cluster> addresses() {
+        return Stream.of("west", "east")
+                .map(name -> new HaProxy.Cluster(
+                        name,
+                        sites.clientAddress(name),
+                        daemon(name).httpAddress().orElseThrow()))
+                .toList();
     }
 
     private String bootstrap() {
-        return "127.0.0.1:" + port;
+        return proxy.bootstrap(Fleet.INPUT);
     }
 
     private DaemonProcess daemon(String cluster) {

@@ -33,6 +33,7 @@ final class ServedApi implements AutoCloseable {
 
     private final Path dir;
     private final Path clusters;
+    private final String cluster;
     private final CertificateAuthority authority;
     private final String pem;
     private final JsonNode document;
@@ -48,6 +49,11 @@ final class ServedApi implements AutoCloseable {
 
     /** Serves the cluster east of a file. */
     ServedApi(Path dir, Path clusters) throws IOException {
+        this(dir, clusters, "east");
+    }
+
+    ServedApi(Path dir, Path clusters, String cluster) throws IOException {
+        this.cluster = cluster;
         this.dir = dir;
         this.clusters = clusters;
         authority = CertificateAuthority.create(dir.resolve("api-certificates"));
@@ -67,7 +73,7 @@ final class ServedApi implements AutoCloseable {
                 .jvmOptions(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"))
                 .environment(Map.of("MIRRORCTL_CLUSTERS", clusters.toString()))
                 .arguments(List.of(
-                        "--cluster", "east", "serve", "--listen", "127.0.0.1:0", "--tls-cert", pem, "--tls-key", pem))
+                        "--cluster", cluster, "serve", "--listen", "127.0.0.1:0", "--tls-cert", pem, "--tls-key", pem))
                 .build(dir, log));
         Poll.until(PATIENCE, () -> !started.isAlive() || read(log).contains("listening on"));
         url = Pattern.compile("listening on (\\S+)")

@@ -12,9 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The response of {@code /active/MIRROR}. Load balancers read its headers, which are absent while the role is unknown. */
+/**
+ * The response of {@code /active/MIRROR} and {@code /active-topic/TOPIC}. Load balancers read its headers, which are absent while
+ * the role is unknown.
+ */
 final class ActivePage {
     static final String PREFIX = "/active/";
+
+    /** Not below {@link #PREFIX}, where a daemon of 0.4.0 would report the role {@code none} for an active cluster. */
+    static final String TOPIC_PREFIX = "/active-topic/";
 
     /** Short, because these requests share their threads with the liveness probe. */
     private static final long TIMEOUT_MS = 1_000;

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.monitoring.http;
 
 import io.kmirrord.daemon.writable.Activity;
+import io.kmirrord.daemon.writable.MirrorSelector;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -15,19 +16,23 @@ import java.util.function.Supplier;
  * @param liveness reasons to restart the process, empty if there are none
  * @param readiness reasons why the daemon cannot mirror now, empty if there are none
  * @param notes what an operator should know besides, empty if there is nothing
- * @param activity takes the name of a mirror, and does not block
+ * @param activity does not block
  */
 public record MonitoringPages(
         Supplier<String> metrics,
         Supplier<List<String>> liveness,
         Supplier<List<String>> readiness,
         Supplier<List<String>> notes,
-        Function<String, CompletableFuture<Activity>> activity) {
+        Function<MirrorSelector, CompletableFuture<Activity>> activity) {
 
     /** Pages by path. */
     Page page(String path) {
         if (path.startsWith(ActivePage.PREFIX)) {
-            return ActivePage.of(activity.apply(path.substring(ActivePage.PREFIX.length())));
+            return ActivePage.of(activity.apply(MirrorSelector.named(path.substring(ActivePage.PREFIX.length()))));
+        }
+        if (path.startsWith(ActivePage.TOPIC_PREFIX)) {
+            String topic = path.substring(ActivePage.TOPIC_PREFIX.length());
+            return ActivePage.of(activity.apply(MirrorSelector.ofTopic(topic)));
         }
         return switch (path) {
             case "/metrics" -> Page.metrics(metrics.get());
@@ -35,7 +40,9 @@ public record MonitoringPages(
             case "/readyz" -> Page.verdict(readiness.get(), notes.get());
             default ->
                 Page.error(
-                        404, path + " was not found; available paths: /metrics, /healthz, /readyz and /active/MIRROR");
+                        404,
+                        path
+                                + " was not found; available paths: /metrics, /healthz, /readyz, /active/MIRROR and /active-topic/TOPIC");
         };
     }
 }

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.monitoring.metrics;
 
 import io.kmirrord.daemon.writable.Activity;
+import io.kmirrord.daemon.writable.MirrorSelector;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +25,7 @@ public interface MetricsSource {
     }
 
     /** Returns the role of this cluster for a mirror, or fails if it is unknown. Called from any thread; must not block. */
-    default CompletableFuture<Activity> activity(String mirror) {
+    default CompletableFuture<Activity> activity(MirrorSelector mirror) {
         return CompletableFuture.failedFuture(new IllegalStateException("the daemon is starting"));
     }
 }

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.writable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class MirrorSelectorTest {
+    private final StateView view = new StateView();
+
+    private void stopped(String mirror, String topic, long generation) {
+        view.apply(new StateRecord(
+                new RecordKey.Mirror(mirror, 1, "create"),
+                new RecordValue.Mirror(Map.of(), List.of(topic), List.of(), "source", 1, false, 1)));
+        view.apply(new StateRecord(
+                new RecordKey.MirrorTopic(mirror, topic, generation, 1, "stop"),
+                new RecordValue.MirrorTopic(null, Desired.STOPPED, false, false, 1)));
+    }
+
+    @Test
+    void aTopicSelectsItsOwnMirrorWhateverItsName() {
+        stopped("east", "payments", 2);
+        stopped("east-west", "orders", 1);
+        assertThat(MirrorSelector.ofTopic("orders").in(view)).hasValue("east-west");
+        assertThat(MirrorSelector.ofTopic("payments").in(view)).hasValue("east");
+        assertThat(MirrorSelector.ofTopic("east").in(view)).isEmpty();
+    }
+
+    @Test
+    void aTopicThatChangedMirrorsSelectsTheLatest() {
+        stopped("a", "orders", 1);
+        stopped("b", "orders", 3);
+        stopped("c", "orders", 2);
+        assertThat(MirrorSelector.ofTopic("orders").in(view)).hasValue("b");
+    }
+}
