@@ -122,14 +122,24 @@ local function observe(known, reports, now)
     return { since = since, seen = math.max(now, least) }
 end
 
+local function role_of(reports)
+    return reports[1] and reports[1].role or "none"
+end
+
 -- Returns the active cluster, or nil and the reason.
-local function choose(times)
+local function choose(times, found)
     for _, cluster in ipairs(clusters) do
         if not times[cluster] then
             return nil, cluster .. " may be the active cluster, and has reported no time"
         end
     end
     if times[first].since == times[second].since then
+        -- A cluster that is the standby now mirrors the other one, whose saved role is therefore outdated.
+        for cluster, opposite in pairs(other) do
+            if role_of(found[opposite]) == "standby" and #found[cluster] == 0 then
+                return cluster
+            end
+        end
         return nil, "neither cluster is known to be active"
     end
     return times[first].since > times[second].since and first or second
@@ -137,16 +147,18 @@ end
 
 -- Returns the reasons why the address might not follow the next move.
 local function problems(address, found)
-    local list, mirrored = {}, false
+    local list = {}
     for _, cluster in ipairs(clusters) do
-        if address.has_daemons[cluster] and #found[cluster] == 0 then
+        local report = found[cluster][1]
+        if address.has_daemons[cluster] and not report then
             table.insert(list, "no daemon of " .. cluster .. " reports its role; check the daemons and their http.listen")
-        end
-        for _, report in ipairs(found[cluster]) do
-            mirrored = mirrored or report.role ~= "none"
+        elseif report and report.role == "mixed" and report.value == "" then
+            table.insert(list, cluster .. " has stopped only some of the mirror's topics; after a partial move, pin the address")
+        elseif report and report.role == "none" and role_of(found[other[cluster]]) == "active" then
+            table.insert(list, cluster .. " does not mirror the topic, so the address cannot move to it")
         end
     end
-    if #list == 0 and not mirrored then
+    if #list == 0 and role_of(found[first]) == "none" and role_of(found[second]) == "none" then
         table.insert(list, "no mirror has the topic " .. address.topic .. "; name the listen section after a mirrored topic")
     end
     if address.save_error then
@@ -156,7 +168,7 @@ local function problems(address, found)
 end
 
 local function publish(address, found)
-    local cluster, reason = choose(address.times)
+    local cluster, reason = choose(address.times, found)
     local lines = problems(address, found)
     address.cluster, address.healthy = cluster, cluster ~= nil and #lines == 0
     table.insert(lines, 1, cluster and "clients go to " .. cluster or "clients are rejected: " .. reason)

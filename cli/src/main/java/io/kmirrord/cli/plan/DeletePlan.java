@@ -33,7 +33,7 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
 
     private static final String BALANCERS =
             "warning: without this mirror, a load balancer cannot learn that this cluster is active, and may reject clients"
-                    + " or send them to the former source; if one follows these topics, pin it to the active cluster";
+                    + " or send them to the wrong cluster; if one follows these topics, pin it to the cluster that they should use";
 
     /** Returns what the operator is asked to confirm. */
     public static String effect(Plan decided) {

@@ -157,13 +157,14 @@ final class BalancerRulesIT {
         east.report = ofEast;
         one.start();
         assertThat(reached(one, TOPIC)).isEqualTo(expected);
+        assertThat(one.status(TOPIC)).doesNotContain("kmirrord.lua failed");
     }
 
     @Test
     void aWrongNameGetsNoClientAndADeletedMirrorIsReported() throws IOException {
         east.report = ACTIVE;
         one.start();
-        one.awaitStatus(TOPIC, "200 clients go to east");
+        one.awaitStatus(TOPIC, "503 clients go to east", "west does not mirror the topic");
         one.awaitStatus(TYPO, "503 clients are rejected", "no mirror has the topic " + TYPO);
         assertThat(reached(one, TYPO)).isEqualTo(REJECTED);
 
@@ -211,7 +212,7 @@ final class BalancerRulesIT {
         for (String report : List.of(ACTIVE, STANDBY, ACTIVE_LATER)) {
             String expected = report.equals(STANDBY) ? "west" : "east";
             east.report = report;
-            one.awaitStatus(TOPIC, "200 clients go to " + expected);
+            one.awaitStatus(TOPIC, "clients go to " + expected);
             east.report = UNKNOWN;
             two.start();
             assertThat(reached(two, TOPIC)).isEqualTo(expected);
@@ -240,6 +241,24 @@ final class BalancerRulesIT {
         await().during(Duration.ofSeconds(4))
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> one.status(TOPIC).startsWith("200"));
+    }
+
+    @Test
+    void aPartialFailoverIsReported() {
+        one.start();
+        one.awaitStatus(TOPIC, "200 clients go to west");
+        east.report = "503 mixed";
+        one.awaitStatus(TOPIC, "503 clients go to west", "east has stopped only some");
+    }
+
+    @Test
+    void aSwitchoverIsFollowedFromTheNewStandbyAlone() throws IOException {
+        one.start();
+        one.awaitStatus(TOPIC, "200 clients go to west");
+        east.daemon.stop(0);
+        west.report = STANDBY;
+        one.awaitStatus(TOPIC, "503 clients go to east");
+        assertThat(reached(one, TOPIC)).isEqualTo("east");
     }
 
     @Test

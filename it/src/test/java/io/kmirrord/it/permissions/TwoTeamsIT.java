@@ -164,7 +164,7 @@ final class TwoTeamsIT {
                     .until(() -> to.values(team.topic).equals(team.acknowledged));
             to.api().succeed(basic(team.user), "POST " + path + "/failover {'yes':true,'timeout':'3m'}");
             team.active = to;
-            proxies.forEach(proxy -> proxy.awaitStatus(team.topic, "200 clients go to " + to.name()));
+            proxies.forEach(proxy -> proxy.awaitStatus(team.topic, "clients go to " + to.name()));
             reloadAndProduce();
         }
         for (Team team : teams) {
