@@ -8,6 +8,11 @@ public interface Report {
     /** Returns the text for stdout. */
     String print();
 
+    /** Returns the same; with {@code all}, a report that summarizes lists every topic and detail. */
+    default String print(boolean all) {
+        return print();
+    }
+
     /** Returns the exit code that says it to scripts. */
     default int exitCode() {
         return ExitCode.OK;
