@@ -150,6 +150,11 @@ final class AdminTopics implements TopicLookup {
         return MinInSync.read(admin, topics);
     }
 
+    @Override
+    public Map<String, Map<String, String>> configs(Collection<String> topics) {
+        return TopicConfigs.read(admin, topics);
+    }
+
     private static DestinationTopic facts(TopicDescription topic) {
         var leaders = topic.partitions().stream().map(AdminTopics::leader).toList();
         return new DestinationTopic(

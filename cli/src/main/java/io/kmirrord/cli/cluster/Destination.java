@@ -233,6 +233,11 @@ public final class Destination implements AutoCloseable {
         return names.isEmpty() ? Map.of() : topics.minInSync(names);
     }
 
+    /** See {@link TopicLookup#configs}. */
+    public Map<String, Map<String, String>> configs(Collection<String> names) {
+        return names.isEmpty() ? Map.of() : topics.configs(names);
+    }
+
     /** See {@link TopicLookup#committedPartitions}. */
     public Optional<Set<TopicPartition>> committedPartitions(String group) {
         return topics.committedPartitions(group);

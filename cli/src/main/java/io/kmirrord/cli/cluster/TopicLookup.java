@@ -85,6 +85,9 @@ public interface TopicLookup extends AutoCloseable {
     /** Returns {@code min.insync.replicas} by topic. Topics whose configs cannot be read are left out. Blocks for some seconds at most. */
     Map<String, Integer> minInSync(Collection<String> topics);
 
+    /** Returns the effective configs by topic. Topics whose configs cannot be read are left out. Blocks for some seconds at most. */
+    Map<String, Map<String, String>> configs(Collection<String> topics);
+
     @Override
     void close();
 }

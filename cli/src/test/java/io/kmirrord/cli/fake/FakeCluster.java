@@ -71,6 +71,8 @@ public final class FakeCluster {
     public Obstacle obstacle = Obstacle.NONE;
     /** The topics whose configs can be read. */
     public final Map<String, Integer> minInSync = new HashMap<>();
+    /** The effective configs of the topics for which they can be read. */
+    public final Map<String, Map<String, String>> configs = new HashMap<>();
     /** That are up. */
     public Set<Integer> brokers = Set.of(1, 2);
 
@@ -268,6 +270,13 @@ public final class FakeCluster {
         @Override
         public String clusterId() {
             return state.clusterId();
+        }
+
+        @Override
+        public Map<String, Map<String, String>> configs(Collection<String> names) {
+            Map<String, Map<String, String>> found = new HashMap<>(configs);
+            found.keySet().retainAll(names);
+            return found;
         }
 
         @Override

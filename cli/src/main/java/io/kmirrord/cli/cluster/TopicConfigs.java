@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.cluster;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.ConfigResource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the effective configs of destination topics. */
+final class TopicConfigs {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicConfigs.class);
+    /** Short, because it is needed while brokers are down. */
+    private static final int LIMIT_MS = 5_000;
+    /** Keeps each response well below the size limit of the Admin client. */
+    private static final int TOPICS_PER_REQUEST = 1_000;
+
+    private TopicConfigs() {}
+
+    /** See {@link TopicLookup#configs}. */
+    static Map<String, Map<String, String>> read(Admin admin, Collection<String> topics) {
+        List<ConfigResource> resources = topics.stream()
+                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                .toList();
+        // All requests are queued before the first wait, so that they time out together.
+        Map<ConfigResource, KafkaFuture<Config>> responses = new HashMap<>();
+        for (int from = 0; from < resources.size(); from += TOPICS_PER_REQUEST) {
+            List<ConfigResource> part = resources.subList(from, Math.min(resources.size(), from + TOPICS_PER_REQUEST));
+            responses.putAll(admin.describeConfigs(part, new DescribeConfigsOptions().timeoutMs(LIMIT_MS))
+                    .values());
+        }
+        Map<String, Map<String, String>> found = new HashMap<>();
+        for (Map.Entry<ConfigResource, KafkaFuture<Config>> response : responses.entrySet()) {
+            try {
+                found.put(
+                        response.getKey().name(),
+                        response.getValue().get().entries().stream()
+                                .filter(entry -> entry.value() != null)
+                                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
+            } catch (ExecutionException e) {
+                LOG.debug(
+                        "failed to read the configs of topic {}",
+                        response.getKey().name(),
+                        e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+        }
+        return found;
+    }
+}
