@@ -4,6 +4,7 @@ package io.kmirrord.cli.server;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.request.Field;
 import io.kmirrord.cli.server.access.Permissions;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;

@@ -11,6 +11,8 @@ import io.kmirrord.cli.operation.Endpoint;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.Operator;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.request.Field;
+import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.server.access.BroadAcls;
 import io.kmirrord.cli.server.access.Credentials;
 import io.kmirrord.cli.server.access.KnownCallers;

@@ -6,7 +6,9 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.DesiredStatePlan;
+import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.StateQuota;
+import io.kmirrord.cli.request.Field;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -65,7 +67,7 @@ record Admission(Input input, String mirror, boolean administrator) {
 
     /** Returns whether a team keeps rewriting the stops of topics that it has already failed over. */
     private boolean rewritesStops(StateView view) {
-        Predicate<String> selected = Snapshot.wanted(input.patterns(Field.TOPICS));
+        Predicate<String> selected = Snapshot.wanted(Patterns.parse(input.list(Field.TOPICS)));
         Map<String, StateView.DesiredTopic> topics = view.topics(mirror);
         topics.keySet().removeIf(selected.negate());
         boolean opens = topics.values().stream().anyMatch(topic -> topic.state() != Desired.STOPPED)
@@ -93,7 +95,7 @@ record Admission(Input input, String mirror, boolean administrator) {
             return false;
         }
         MirrorSnapshot facts = MirrorSnapshot.of(view, mirror);
-        TopicPatterns patterns = input.patterns(Field.TOPICS);
+        TopicPatterns patterns = Patterns.parse(input.list(Field.TOPICS));
         // A request that its operation rejects could be repeated without end.
         if (!patterns.unmatchedBy(facts.topics().keySet()).isEmpty()) {
             return false;

@@ -8,31 +8,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Json;
-import io.kmirrord.cli.plan.OffsetGapPlan;
-import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.request.Field;
 import io.kmirrord.cli.server.http.ApiRequest;
 import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statetopic.TopicPatterns;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The checked fields of a request: the query of a GET, otherwise its JSON body. Immutable. */
 record Input(Route route, Map<Field, JsonNode> values) {
-    private static final Duration MAX_WAIT = Duration.ofHours(1);
-
     /** The length of the longest pattern. */
     private static final int MAX_TEXT = 1_000;
 
@@ -48,8 +36,8 @@ record Input(Route route, Map<Field, JsonNode> values) {
             body(request).properties().forEach(one -> values.put(field(route, one.getKey()), one.getValue()));
         }
         values.forEach((field, value) -> {
-            if (!field.kind.accepts(value)) {
-                throw CliError.API_BAD_REQUEST.with(field.key + " must be " + field.kind.accepted);
+            if (!accepts(field, value)) {
+                throw CliError.API_BAD_REQUEST.with(expected(field));
             }
             (value.isArray() ? value.valueStream() : Stream.of(value))
                     .forEach(one -> requireLength(field, one.asText()));
@@ -64,31 +52,43 @@ record Input(Route route, Map<Field, JsonNode> values) {
         }
     }
 
-    /** Reads a field with a parser of the command line, whose errors do not name it. */
-    static <T> T parsed(Field field, Supplier<T> parser) {
-        try {
-            return parser.get();
-        } catch (CliException e) {
-            throw e.in("field " + field.key);
-        }
+    /** An empty list is rejected, because a script that selected no topics would otherwise fail over all of them. */
+    private static boolean accepts(Field field, JsonNode value) {
+        return switch (field.kind) {
+            case FLAG -> value.isBoolean();
+            case NUMBER -> value.isIntegralNumber() && value.canConvertToLong() && value.asLong() >= 0;
+            case TEXT -> value.isTextual();
+            case LIST ->
+                value.isArray() && !value.isEmpty() && value.valueStream().allMatch(JsonNode::isTextual);
+            case MAP -> value.isObject() && value.valueStream().allMatch(JsonNode::isTextual);
+        };
+    }
+
+    private static String expected(Field field) {
+        String accepted = switch (field.kind) {
+            case FLAG -> "true or false";
+            case NUMBER -> "an integer of 0 or more";
+            case TEXT -> "a string";
+            case LIST -> "an array of one or more strings";
+            case MAP -> "an object whose values are strings";
+        };
+        return field.key + " must be " + accepted;
     }
 
     private static Field field(Route route, String key) {
-        return route.fields.stream()
+        return route.fields().stream()
                 .filter(field -> field.key.equals(key))
                 .findFirst()
-                .orElseThrow(() ->
-                        CliError.API_BAD_REQUEST.with("unknown field '" + Printable.shortLine(key) + "'; accepted: "
-                                + route.fields.stream().map(field -> field.key).toList()));
+                .orElseThrow(() -> CliError.API_BAD_REQUEST.with("unknown field '" + Printable.shortLine(key)
+                        + "'; accepted: "
+                        + route.fields().stream().map(field -> field.key).toList()));
     }
 
     private static JsonNode ofQuery(Field field, List<String> texts) {
         if (field.kind == Field.Kind.LIST || texts.size() != 1) {
             return Json.MAPPER.valueToTree(texts);
         }
-        return field.kind == Field.Kind.TEXT
-                ? TextNode.valueOf(texts.get(0))
-                : parse(texts.get(0), field.key + " must be " + field.kind.accepted);
+        return field.kind == Field.Kind.TEXT ? TextNode.valueOf(texts.get(0)) : parse(texts.get(0), expected(field));
     }
 
     private static JsonNode body(ApiRequest request) {
@@ -122,23 +122,11 @@ record Input(Route route, Map<Field, JsonNode> values) {
         return Optional.ofNullable(values.get(field)).map(JsonNode::asText);
     }
 
-    Optional<Long> number(Field field) {
-        return Optional.ofNullable(values.get(field)).map(JsonNode::asLong);
-    }
-
     List<String> list(Field field) {
         return Stream.ofNullable(values.get(field))
                 .flatMap(JsonNode::valueStream)
                 .map(JsonNode::asText)
                 .toList();
-    }
-
-    TopicPatterns patterns(Field field) {
-        return parsed(field, () -> Patterns.parse(list(field)));
-    }
-
-    OffsetGapPlan gap() {
-        return parsed(Field.OFFSET_GAP, () -> OffsetGapPlan.parse(text(Field.OFFSET_GAP)));
     }
 
     Map<String, String> settings() {
@@ -148,24 +136,6 @@ record Input(Route route, Map<Field, JsonNode> values) {
                 .forEach(one ->
                         settings.put(one.getKey(), one.getValue().asText().trim()));
         return settings;
-    }
-
-    Set<String> accepted() {
-        return list(Field.ACCEPT).stream()
-                .map(name -> name.toUpperCase(Locale.ROOT))
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    Duration duration(Field field, Duration absent) {
-        Duration value = parsed(field, () -> text(field).map(Durations::parse).orElse(absent));
-        if (value.compareTo(MAX_WAIT) > 0) {
-            throw CliError.API_BAD_REQUEST.with(field.key + " must be at most 1h");
-        }
-        // It would keep its request's slot after the client has gone.
-        if (field == Field.TIMEOUT && isQuery() && value.compareTo(absent) > 0) {
-            return absent;
-        }
-        return value;
     }
 
     /** Returns whether the request changes nothing, and gets its result in the response. */
@@ -198,20 +168,6 @@ record Input(Route route, Map<Field, JsonNode> values) {
                             FAILOVER -> false;
                     default -> true;
                 };
-    }
-
-    void requireWith(Field needed, Field... fields) {
-        for (Field field : fields) {
-            if (has(field) && !has(needed)) {
-                throw CliError.API_BAD_REQUEST.with(field.key + " requires " + needed.key);
-            }
-        }
-    }
-
-    void requireNotBoth(Field one, Field other) {
-        if (has(one) && has(other)) {
-            throw CliError.CONTRADICTION.with(one.key, other.key);
-        }
     }
 
     /** Returns the same text for requests that differ only in their spacing and the order of their fields. */

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kmirrord.cli.io.Json;
 import io.kmirrord.cli.report.ErrorReport;
+import io.kmirrord.cli.request.Field;
+import io.kmirrord.cli.request.Parameter;
 import io.kmirrord.cli.server.http.HttpListener;
 import java.util.Comparator;
 import java.util.List;
@@ -59,7 +61,7 @@ final class OpenApi {
                 .forEach(name ->
                         parameters.add(parameter(name, "path", type("string")).put("required", true)));
         ObjectNode responses = operation.putObject("responses");
-        if (!route.changes() || route.fields.contains(Field.DRY_RUN)) {
+        if (!route.changes() || route.fields().contains(Field.DRY_RUN)) {
             responses.set(
                     "200", content(route.changes() ? "The result of a dry run" : "The result", anyOf(route.results())));
         }
@@ -67,13 +69,14 @@ final class OpenApi {
             parameters.add(parameter("Idempotency-Key", "header", type("string"))
                     .put("description", "Unique for each intended change; required unless dryRun is set"));
             ObjectNode body = type("object").put("additionalProperties", false);
-            route.fields.forEach(field -> body.withObjectProperty("properties").set(field.key, schema(field)));
+            route.parameters()
+                    .forEach(one -> body.withObjectProperty("properties").set(one.field().key, schema(one)));
             operation.set("requestBody", content("The options of the command", body));
             responses.set(
                     "202", content("Accepted, now or earlier; poll its url", anyOf(List.of(OperationReport.class))));
             responses.putObject("413").put("description", "The body exceeds " + HttpListener.MAX_BODY_BYTES + " bytes");
         } else {
-            route.fields.forEach(field -> parameters.add(parameter(field.key, "query", schema(field))));
+            route.parameters().forEach(one -> parameters.add(parameter(one.field().key, "query", schema(one))));
         }
         responses.set("default", content("An error", anyOf(List.of(ErrorReport.class))));
         return operation;
@@ -89,7 +92,8 @@ final class OpenApi {
         return described;
     }
 
-    private static ObjectNode schema(Field field) {
+    private static ObjectNode schema(Parameter parameter) {
+        Field field = parameter.field();
         ObjectNode schema = switch (field.kind) {
             case FLAG -> type("boolean");
             case NUMBER -> type("integer").put("format", "int64").put("minimum", 0);
@@ -97,7 +101,13 @@ final class OpenApi {
             case LIST -> type("array").put("minItems", 1).set("items", type("string"));
             case MAP -> type("object").set("additionalProperties", type("string"));
         };
-        return schema.put("description", field.description);
+        String difference = switch (field) {
+            case YES -> " The API requires it unless dryRun is set.";
+            case TIMEOUT -> " The API accepts at most 1h, and its dry runs wait no longer than the default.";
+            case TOPICS, EXCLUDE -> " The API takes one per element, and patterns only from administrators.";
+            default -> field.kind == Field.Kind.LIST ? " The API takes one per element." : "";
+        };
+        return schema.put("description", "As " + field.flag + ": " + parameter.help() + difference);
     }
 
     private JsonNode anyOf(List<Class<?>> types) {

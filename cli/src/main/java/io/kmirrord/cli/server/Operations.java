@@ -8,6 +8,7 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StateQuota;
+import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.server.http.Slots;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.kafka.Threads;

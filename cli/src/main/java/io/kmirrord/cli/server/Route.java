@@ -12,162 +12,67 @@ import io.kmirrord.cli.report.PlanReport;
 import io.kmirrord.cli.report.RecoveryPointReport;
 import io.kmirrord.cli.report.SyncNowReport;
 import io.kmirrord.cli.report.VerifyReport;
+import io.kmirrord.cli.request.Arguments;
+import io.kmirrord.cli.request.Check;
+import io.kmirrord.cli.request.Configure;
+import io.kmirrord.cli.request.Create;
+import io.kmirrord.cli.request.Delete;
+import io.kmirrord.cli.request.Describe;
+import io.kmirrord.cli.request.EndDrill;
+import io.kmirrord.cli.request.Failback;
+import io.kmirrord.cli.request.Failover;
+import io.kmirrord.cli.request.Field;
+import io.kmirrord.cli.request.History;
+import io.kmirrord.cli.request.Lag;
+import io.kmirrord.cli.request.ListMirrors;
+import io.kmirrord.cli.request.Parameter;
+import io.kmirrord.cli.request.Preview;
+import io.kmirrord.cli.request.Promote;
+import io.kmirrord.cli.request.Request;
+import io.kmirrord.cli.request.Start;
+import io.kmirrord.cli.request.StateChange;
+import io.kmirrord.cli.request.Switchover;
+import io.kmirrord.cli.request.Sync;
+import io.kmirrord.cli.request.Syntax;
+import io.kmirrord.cli.request.Verify;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The routes of the admin API. The OpenAPI document and the reference page are generated from them. */
 enum Route {
-    LIST("GET", "", Role.READER),
-    DESCRIBE("GET", "/{mirror}", Role.READER, Field.TOPICS),
-    LAG("GET", "/{mirror}/lag", Role.READER, Field.TOPICS),
-    HISTORY("GET", "/{mirror}/history", Role.READER, Field.LAST),
-    OPERATION("GET", "/{mirror}/operations/{id}", Role.READER),
-    PLAN_FAILOVER("GET", "/{mirror}/plans/failover", Role.READER, Field.TOPICS, Field.CONSISTENT, Field.EXCLUDE),
-    PLAN_PROMOTE("GET", "/{mirror}/plans/promote", Role.READER, Field.TOPICS, Field.ACCEPT),
-    PLAN_SWITCHOVER(
-            "GET",
-            "/{mirror}/plans/switchover",
-            Role.ADMINISTRATOR_OF_BOTH,
-            Field.TOPICS,
-            Field.PEER,
-            Field.SOURCE,
-            Field.MOVE_LISTENER,
-            Field.MOVE_PRINCIPAL,
-            Field.CONFIRM_CONSUMERS,
-            Field.ACCEPT),
-    PLAN_FAILBACK(
-            "GET",
-            "/{mirror}/plans/failback",
-            Role.ADMINISTRATOR_OF_BOTH,
-            Field.TOPICS,
-            Field.PEER,
-            Field.SOURCE,
-            Field.ACTIVE,
-            Field.ACCEPT,
-            Field.CONFIRM_LOSS),
-    CREATE(
-            "PUT",
-            "/{mirror}",
-            Role.ADMINISTRATOR,
-            Field.SOURCE,
-            Field.SET,
-            Field.TOPICS,
-            Field.EXCLUDE,
-            Field.CHECK,
-            Field.TIMEOUT,
-            Field.DRY_RUN),
-    CONFIG(
-            "PATCH",
-            "/{mirror}",
-            Role.OWNER,
-            Field.SET,
-            Field.UNSET,
-            Field.ADD_TOPICS,
-            Field.REMOVE_TOPICS,
-            Field.ADD_EXCLUDE,
-            Field.REMOVE_EXCLUDE,
-            Field.TIMEOUT,
-            Field.DRY_RUN),
-    DELETE("DELETE", "/{mirror}", Role.OWNER, Field.YES, Field.TIMEOUT, Field.DRY_RUN),
-    START(
-            "POST",
-            "/{mirror}/start",
-            Role.OWNER,
-            Field.TOPICS,
-            Field.EXCLUDE,
-            Field.FROM,
-            Field.OVERWRITE_LOCAL,
-            Field.REPLACE_EMPTY,
-            Field.CONFIRM_CUT,
-            Field.CONFIRM_LOSS,
-            Field.CONFIRM_CONSUMERS,
-            Field.TIMEOUT,
-            Field.DRY_RUN),
-    STOP(
-            "POST",
-            "/{mirror}/stop",
-            Role.OWNER,
-            Field.YES,
-            Field.TOPICS,
-            Field.DEGRADED,
-            Field.OFFSET_GAP,
-            Field.TIMEOUT,
-            Field.DRY_RUN),
-    PAUSE("POST", "/{mirror}/pause", Role.OWNER, Field.TOPICS, Field.TIMEOUT, Field.DRY_RUN),
-    RESUME("POST", "/{mirror}/resume", Role.OWNER, Field.TOPICS, Field.TIMEOUT, Field.DRY_RUN),
-    RECOVER("POST", "/{mirror}/recover", Role.OWNER, Field.TOPICS, Field.TIMEOUT, Field.DRY_RUN),
-    SYNC("POST", "/{mirror}/sync", Role.OWNER, Field.TIMEOUT),
-    CHECK("POST", "/{mirror}/check", Role.OWNER, Field.TIMEOUT),
-    VERIFY("POST", "/{mirror}/verify", Role.OWNER, Field.TOPICS, Field.RATE, Field.STOP, Field.TIMEOUT),
-    VERIFY_STATUS("GET", "/{mirror}/verify", Role.READER, Field.TOPICS),
-    END_DRILL(
-            "POST",
-            "/{mirror}/end-drill",
-            Role.OWNER,
-            Field.YES,
-            Field.TOPICS,
-            Field.CONFIRM_CONSUMERS,
-            Field.TIMEOUT,
-            Field.DRY_RUN),
-    FAILOVER(
-            "POST",
-            "/{mirror}/failover",
-            Role.OWNER,
-            Field.YES,
-            Field.TOPICS,
-            Field.DEGRADED,
-            Field.OFFSET_GAP,
-            Field.CONSISTENT,
-            Field.DRILL,
-            Field.EXCLUDE,
-            Field.CONFIRM_LOSS,
-            Field.TIMEOUT,
-            Field.DRY_RUN),
-    PROMOTE(
-            "POST",
-            "/{mirror}/promote",
-            Role.OWNER,
-            Field.YES,
-            Field.TOPICS,
-            Field.QUIET_PERIOD,
-            Field.ACCEPT,
-            Field.TIMEOUT,
-            Field.DRY_RUN),
-    SWITCHOVER(
-            "POST",
-            "/{mirror}/switchover",
-            Role.ADMINISTRATOR_OF_BOTH,
-            Field.YES,
-            Field.TOPICS,
-            Field.PEER,
-            Field.SOURCE,
-            Field.MOVE_LISTENER,
-            Field.MOVE_PRINCIPAL,
-            Field.CONFIRM_CONSUMERS,
-            Field.ACCEPT,
-            Field.ABORT,
-            Field.FORCE,
-            Field.TIMEOUT,
-            Field.DRY_RUN),
-    FAILBACK(
-            "POST",
-            "/{mirror}/failback",
-            Role.ADMINISTRATOR_OF_BOTH,
-            Field.YES,
-            Field.TOPICS,
-            Field.PEER,
-            Field.SOURCE,
-            Field.ACTIVE,
-            Field.ACCEPT,
-            Field.CONFIRM_LOSS,
-            Field.CONFIRM_CONSUMERS,
-            Field.TIMEOUT,
-            Field.DRY_RUN);
+    LIST("GET", "", Role.READER, ListMirrors.SYNTAX),
+    DESCRIBE("GET", "/{mirror}", Role.READER, Describe.SYNTAX),
+    LAG("GET", "/{mirror}/lag", Role.READER, Lag.SYNTAX),
+    HISTORY("GET", "/{mirror}/history", Role.READER, History.SYNTAX),
+    OPERATION("GET", "/{mirror}/operations/{id}", Role.READER, null),
+    PLAN_FAILOVER("GET", "/{mirror}/plans/failover", Role.READER, Preview.FAILOVER),
+    PLAN_PROMOTE("GET", "/{mirror}/plans/promote", Role.READER, Preview.PROMOTE),
+    PLAN_SWITCHOVER("GET", "/{mirror}/plans/switchover", Role.ADMINISTRATOR_OF_BOTH, Switchover.PLAN),
+    PLAN_FAILBACK("GET", "/{mirror}/plans/failback", Role.ADMINISTRATOR_OF_BOTH, Failback.PLAN),
+    CREATE("PUT", "/{mirror}", Role.ADMINISTRATOR, Create.SYNTAX),
+    CONFIG("PATCH", "/{mirror}", Role.OWNER, Configure.SYNTAX),
+    DELETE("DELETE", "/{mirror}", Role.OWNER, Delete.SYNTAX),
+    START("POST", "/{mirror}/start", Role.OWNER, Start.SYNTAX),
+    STOP("POST", "/{mirror}/stop", Role.OWNER, StateChange.STOP),
+    PAUSE("POST", "/{mirror}/pause", Role.OWNER, StateChange.PAUSE),
+    RESUME("POST", "/{mirror}/resume", Role.OWNER, StateChange.RESUME),
+    RECOVER("POST", "/{mirror}/recover", Role.OWNER, StateChange.RECOVER),
+    SYNC("POST", "/{mirror}/sync", Role.OWNER, Sync.SYNTAX),
+    CHECK("POST", "/{mirror}/check", Role.OWNER, Check.SYNTAX),
+    VERIFY("POST", "/{mirror}/verify", Role.OWNER, Verify.SYNTAX),
+    VERIFY_STATUS("GET", "/{mirror}/verify", Role.READER, Verify.STATUS),
+    END_DRILL("POST", "/{mirror}/end-drill", Role.OWNER, EndDrill.SYNTAX),
+    FAILOVER("POST", "/{mirror}/failover", Role.OWNER, Failover.SYNTAX),
+    PROMOTE("POST", "/{mirror}/promote", Role.OWNER, Promote.SYNTAX),
+    SWITCHOVER("POST", "/{mirror}/switchover", Role.ADMINISTRATOR_OF_BOTH, Switchover.SYNTAX),
+    FAILBACK("POST", "/{mirror}/failback", Role.ADMINISTRATOR_OF_BOTH, Failback.SYNTAX);
 
     /** The least that a caller must be. */
     enum Role {
@@ -195,16 +100,17 @@ enum Route {
     final String path;
     final Role role;
 
-    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
-    final List<Field> fields;
+    /** Null for polling, which is not an operation. */
+    @SuppressWarnings("ImmutableEnumChecker") // Its list is unmodifiable, and its reader has no state.
+    private final @Nullable Syntax<?> syntax;
 
     private final Pattern pattern;
 
-    Route(String method, String path, Role role, Field... fields) {
+    Route(String method, String path, Role role, @Nullable Syntax<?> syntax) {
         this.method = method;
         this.path = "/v1/mirrors" + path;
         this.role = role;
-        this.fields = List.of(fields);
+        this.syntax = syntax;
         this.pattern = Pattern.compile(this.path.replaceAll("\\{\\w+}", "([a-zA-Z0-9._-]{1,100})"));
     }
 
@@ -223,6 +129,20 @@ enum Route {
             }
         }
         return found;
+    }
+
+    List<Parameter> parameters() {
+        return syntax == null
+                ? List.of()
+                : syntax.parameters().stream().filter(Parameter::inApi).toList();
+    }
+
+    List<Field> fields() {
+        return parameters().stream().map(Parameter::field).toList();
+    }
+
+    Request<?> read(Arguments given) {
+        return Objects.requireNonNull(syntax, "polling is not an operation").read(given);
     }
 
     boolean changes() {
@@ -260,7 +180,7 @@ enum Route {
             case PLAN_FAILOVER -> List.of(PlanReport.class, RecoveryPointReport.class);
             case PLAN_PROMOTE -> List.of(PlanReport.class);
             case CHECK -> List.of(CheckReport.class);
-            case VERIFY -> List.of(VerifyReport.class, ChangeReport.class);
+            case VERIFY -> List.of(VerifyReport.class, Verify.Acknowledgement.class);
             case VERIFY_STATUS -> List.of(VerifyReport.class);
             case SYNC -> List.of(SyncNowReport.class);
             case FAILOVER -> List.of(ChangeReport.class, RecoveryPointReport.class);

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
-import io.kmirrord.cli.operation.mirror.MirrorChanges;
+import io.kmirrord.cli.request.Delete;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 @Command(
         name = "delete",
@@ -12,20 +11,9 @@ import picocli.CommandLine.Mixin;
             "The topics and their data are kept.",
             "On a terminal, prompts for confirmation unless --yes is given."
         })
-final class DeleteCommand extends MirrorVerb {
-    @Mixin
-    private ChangeOptions change = new ChangeOptions();
+final class DeleteCommand extends MirrorRequestVerb<Delete> {
 
-    @Mixin
-    private Confirmation agreement = new Confirmation();
-
-    @Override
-    int run() {
-        change.timeout();
-
-        try (var destination = open(false)) {
-            return print(
-                    new MirrorChanges(invocation(), change.mode()).delete(destination, agreement.consent(context())));
-        }
+    DeleteCommand() {
+        super(Delete.SYNTAX);
     }
 }

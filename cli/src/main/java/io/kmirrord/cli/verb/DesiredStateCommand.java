@@ -4,68 +4,43 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.operation.ChangeMode;
-import io.kmirrord.cli.operation.Consent;
-import io.kmirrord.cli.operation.failover.DesiredStateRun;
 import io.kmirrord.cli.plan.DesiredStateVerb;
-import io.kmirrord.cli.plan.OffsetGapPlan;
-import java.util.Optional;
-import picocli.CommandLine.Mixin;
+import io.kmirrord.cli.report.Report;
+import io.kmirrord.cli.request.LazyState;
+import io.kmirrord.cli.request.Request;
+import io.kmirrord.cli.request.StateChange;
+import io.kmirrord.cli.request.Syntax;
 
 /** A verb that changes desired states. */
-class DesiredStateCommand extends MirrorVerb {
-    /** An option can select a variant before the command runs. */
-    DesiredStateVerb verb;
-
-    @Mixin
-    TopicOptions topics = new TopicOptions();
-
-    @Mixin
-    ChangeOptions change = new ChangeOptions();
-
-    DesiredStateCommand(DesiredStateVerb verb) {
-        this.verb = verb;
-    }
-
-    boolean awaitsLeaders() {
-        return true;
+class DesiredStateCommand<R extends Request<Report>> extends MirrorRequestVerb<R> {
+    DesiredStateCommand(Syntax<R> syntax) {
+        super(syntax);
     }
 
     @Override
-    int run() {
-        if (!stops()) {
-            return execute();
+    Destination openState() {
+        return openReadable(namedMirror());
+    }
+
+    @Override
+    int run(R request, LazyState state) {
+        return request instanceof StateChange change ? carryOut(change, state) : super.run(request, state);
+    }
+
+    /** If a stop or failover fails, this names the command that works without the state topic. */
+    final int carryOut(StateChange change, LazyState state) {
+        if (change.verb() != DesiredStateVerb.FAILOVER && change.verb() != DesiredStateVerb.STOP) {
+            return show(change.run(invocation(), state, consent()));
         }
-        LocalFailoverHint hint = new LocalFailoverHint(mirror, topics.patterns().texts(), gap());
+        LocalFailoverHint hint = new LocalFailoverHint(mirror, change.topics().texts(), change.gap());
         try {
-            int exitCode = execute();
+            int exitCode = show(change.run(invocation(), state, consent()));
             if (exitCode != ExitCode.OK) {
                 note(hint.text() + ".");
             }
             return exitCode;
         } catch (CliException e) {
             throw hint.addTo(e);
-        }
-    }
-
-    OffsetGapPlan gap() {
-        return OffsetGapPlan.BY_SETTING;
-    }
-
-    private boolean stops() {
-        return verb == DesiredStateVerb.FAILOVER || verb == DesiredStateVerb.STOP;
-    }
-
-    /** Only the commands that stop topics prompt. */
-    Consent consent() {
-        return new Consent(true, context().terminal());
-    }
-
-    private int execute() {
-        ChangeMode mode = change.mode();
-        DesiredStateRun run = new DesiredStateRun(invocation(), verb, topics.patterns(), mode, awaitsLeaders(), gap());
-        try (Destination destination = openReadable(Optional.of(mirror))) {
-            return print(run.carryOut(destination, consent()));
         }
     }
 }

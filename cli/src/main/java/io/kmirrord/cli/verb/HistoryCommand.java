@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.report.HistoryReport;
+import io.kmirrord.cli.request.History;
+import io.kmirrord.cli.request.LazyState;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,7 +18,7 @@ import picocli.CommandLine.Parameters;
             "A start or promote that the coordinator rejected is marked REJECTED; other unsuccessful operations are marked NOT COMPLETED. For a stop, it shows the last known number of unreplicated records and the aborted transactions.",
             "User and host names are reported by the clients; mirrorctl serve reports the authenticated principal. For an audit, use the authorizer log of the brokers."
         })
-final class HistoryCommand extends ClusterVerb {
+final class HistoryCommand extends RequestVerb<History> {
     @Parameters(
             paramLabel = "MIRROR",
             arity = "0..1",
@@ -23,22 +26,28 @@ final class HistoryCommand extends ClusterVerb {
     private Optional<String> mirror = Optional.empty();
 
     @Option(
-            names = "--last",
-            paramLabel = "NUMBER",
-            description = "Number of operations to show; default ${DEFAULT-VALUE}.")
-    private int last = 20;
-
-    @Option(
             names = "--details",
             description = "Also show the offset at which each partition stopped, and the truncated ranges.")
     private boolean details;
 
+    HistoryCommand() {
+        super(History.SYNTAX);
+    }
+
     @Override
-    int run() {
-        try (var destination = openReadable(Optional.empty())) {
-            var report = destination.readToEnd(view -> HistoryReport.of(view, mirror, Math.max(0, last)));
-            print(report, () -> report.print(details));
-            return ExitCode.OK;
-        }
+    Optional<String> namedMirror() {
+        return mirror;
+    }
+
+    @Override
+    Destination openState() {
+        return openReadable(Optional.empty());
+    }
+
+    @Override
+    int run(History request, LazyState state) {
+        HistoryReport report = request.run(invocation(), state, consent());
+        print(report, () -> report.print(details));
+        return ExitCode.OK;
     }
 }

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.operation.mirror.MirrorQueries;
+import io.kmirrord.cli.request.Lag;
+import io.kmirrord.cli.request.LazyState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -18,12 +19,9 @@ import picocli.CommandLine.Option;
             "Shows the replication lag in records, bytes and time.",
             "Bytes are estimated from the mean size of recently replicated records. Rates and the trend cover the last few minutes."
         })
-final class LagCommand extends MirrorVerb {
+final class LagCommand extends MirrorRequestVerb<Lag> {
     /** Nobody opens it: to wait for it is to pause. */
     private static final CountDownLatch NEVER = new CountDownLatch(1);
-
-    @Mixin
-    private TopicOptions topics = new TopicOptions();
 
     @Option(
             names = {"-w", "--watch"},
@@ -33,17 +31,23 @@ final class LagCommand extends MirrorVerb {
             description = "Refresh every DURATION (default 5s) until interrupted with Ctrl-C.")
     private Optional<String> watch = Optional.empty();
 
+    LagCommand() {
+        super(Lag.SYNTAX);
+    }
+
     @Override
-    int run() {
-        var patterns = topics.patterns();
-        var pause = watch.map(Durations::parse);
-        try (var destination = openReadable(Optional.of(mirror))) {
-            do {
-                print(new MirrorQueries(invocation()).lag(destination, patterns));
-            } while (pause.isPresent() && again(pause.get()));
-            destination.warnings().forEach(warning -> note("warning: " + warning));
-            return ExitCode.OK;
-        }
+    Destination openState() {
+        return openReadable(namedMirror());
+    }
+
+    @Override
+    int run(Lag request, LazyState state) {
+        Optional<Duration> pause = watch.map(Durations::parse);
+        do {
+            print(request.run(invocation(), state, consent()));
+        } while (pause.isPresent() && again(pause.get()));
+        noteWarnings(state);
+        return ExitCode.OK;
     }
 
     private static boolean again(Duration pause) {

@@ -2,55 +2,60 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.failback.FailbackPlan;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.operation.failback.ClusterPair;
 import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.FailbackReport;
+import io.kmirrord.cli.report.Report;
+import io.kmirrord.cli.request.Failback;
+import io.kmirrord.cli.request.LazyState;
+import io.kmirrord.cli.request.Parameter;
+import io.kmirrord.cli.request.Start;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
-import picocli.CommandLine.Mixin;
 
 /** {@code mirrorctl plan failback}: of two named clusters, or as the dry run of a start on the former source. */
-final class PlanFailbackCommand extends StartCommand {
+final class PlanFailbackCommand extends MirrorRequestVerb<Failback> {
     private static final List<String> OF_START =
             List.of("--exclude", "--overwrite-local", "--replace-empty", "--confirm-cut", "--from");
     private static final List<String> OF_FAILBACK = List.of("--peer", "--source", "--active", "--accept");
 
-    @Mixin
-    private FailbackOptions clusters = new FailbackOptions();
+    private PlanFailbackCommand() {
+        super(Failback.PLAN);
+    }
 
-    static CommandLine line() {
-        return Verbs.named(
-                new PlanFailbackCommand(),
-                "failback",
-                "Previews what a failback would truncate on the former source.",
-                "Nothing is changed. With --cluster, it reads both named clusters and previews the failback command.",
-                "Without --cluster, it previews a start: connect to the former source, and name its mirror that reads from the active cluster. On the cluster that took over, it prints the steps of a failback instead.");
+    static CommandLine withOptionsOfStart() {
+        CommandLine line = new PlanFailbackCommand()
+                .named(
+                        "failback",
+                        "Previews what a failback would truncate on the former source.",
+                        "Nothing is changed. With --cluster, it reads both named clusters and previews the failback command.",
+                        "Without --cluster, it previews a start: connect to the former source, and name its mirror that reads from the active cluster. On the cluster that took over, it prints the steps of a failback instead.");
+        for (Parameter one : Start.SYNTAX.parameters()) {
+            if (line.getCommandSpec().findOption(one.field().flag) == null) {
+                line.getCommandSpec().addOption(CommandArguments.option(one));
+            }
+        }
+        return line;
     }
 
     @Override
-    int run() {
+    int run(Failback request, LazyState state) {
         if (options().cluster().isEmpty()) {
             given(OF_FAILBACK).ifPresent(option -> {
                 throw CliError.NO_PEER.with(mirror, option + " requires --cluster");
             });
-            return withStart(this::previewStart);
+            return show(Start.SYNTAX.read(arguments()).with(invocation(), state, this::previewStart));
         }
         given(OF_START).ifPresent(option -> {
             throw CliError.CONTRADICTION.with("--cluster", option);
         });
-        try (ClusterPair pair = new ClusterPair(invocation(), clusters.peer)) {
-            FailbackPlan plan = pair.failback(topics.patterns(), clusters.source);
-            return print(plan.preview(clusters.consent(confirmedLoss))
-                    .withFindings(pair.requireUnblocked(plan.direction(), clusters.accept.names())));
-        }
+        return super.run(request, state);
     }
 
     private Optional<String> given(List<String> names) {
@@ -60,7 +65,7 @@ final class PlanFailbackCommand extends StartCommand {
     }
 
     /** Previews the start only where it is a failback: on the cluster that took over, it would discard the applications' writes. */
-    private int previewStart(StartRun run, StartRequestPlan start) {
+    private Report previewStart(StartRun run, StartRequestPlan start) {
         List<String> stopped = run.destination().readToEnd(start::stoppedTopics);
         ChangeReport report;
         try {
@@ -74,15 +79,14 @@ final class PlanFailbackCommand extends StartCommand {
         }
         String reported = report.details().get(DaemonRequest.StartPreview.TAKEN_OVER);
         List<String> takenOver = reported == null ? stopped : StartRun.names(reported);
-        return print(
-                takenOver.isEmpty()
-                        ? StartRun.withoutEmptyDetails(report)
-                        : FailbackReport.of(
-                                mirror,
-                                takenOver,
-                                reported != null,
-                                run.destination()
-                                        .read(view -> TopicNames.of(MirrorSnapshot.definition(view, mirror)
-                                                .config()))));
+        return takenOver.isEmpty()
+                ? StartRun.withoutEmptyDetails(report)
+                : FailbackReport.of(
+                        mirror,
+                        takenOver,
+                        reported != null,
+                        run.destination()
+                                .read(view -> TopicNames.of(
+                                        MirrorSnapshot.definition(view, mirror).config())));
     }
 }

@@ -4,6 +4,7 @@ package io.kmirrord.cli.verb;
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.plan.PrunePlan;
 import io.kmirrord.cli.plan.Stamp;
@@ -12,6 +13,7 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.PruneReport;
 import io.kmirrord.cli.report.PruneReport.Result;
 import io.kmirrord.cli.report.PruneReport.Row;
+import io.kmirrord.cli.request.Parameter;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -21,8 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -52,8 +54,14 @@ final class SalvagePruneCommand extends MirrorVerb {
             description = "Delete all salvages of the mirror that are older than this, such as 30d or 12h.")
     private Optional<String> olderThan = Optional.empty();
 
-    @Mixin
-    private ChangeOptions change = new ChangeOptions();
+    /** Returns the parser of the command, with the options that all changes have. */
+    CommandLine line() {
+        return CommandArguments.parser(this, Parameter.OF_CHANGES);
+    }
+
+    private ChangeMode mode() {
+        return new CommandArguments(this, Optional.of(mirror), Optional.empty()).mode();
+    }
 
     @Override
     int run() {
@@ -62,11 +70,11 @@ final class SalvagePruneCommand extends MirrorVerb {
         try (var destination = open(false)) {
             var plan = plan(stamp, invocation().daemonsNowMs(destination));
             var decision = destination.readToEnd(view -> plan.decide(view, stamp));
-            if (change.dryRun()) {
+            if (mode().dryRun()) {
                 return print(report(decision, (key, request) -> new Answer(Result.WOULD_DELETE, Map.of(), "")));
             }
             destination.write(decision.records());
-            var report = change.waits()
+            var report = mode().waits()
                     ? await(destination, decision)
                     : report(decision, (key, request) -> new Answer(Result.ASKED, Map.of(), ""));
             if (!decision.records().isEmpty()) {
@@ -82,7 +90,7 @@ final class SalvagePruneCommand extends MirrorVerb {
     }
 
     private void checkArguments() {
-        change.timeout();
+        mode().timeout();
         if (ids.isEmpty() && olderThan.isEmpty()) {
             throw CliError.NOTHING_TO_PRUNE.with(mirror);
         }
@@ -92,9 +100,9 @@ final class SalvagePruneCommand extends MirrorVerb {
     }
 
     private PrunePlan plan(Stamp stamp, long daemonsNowMs) {
-        var timeoutMs = change.timeout().toMillis();
+        var timeoutMs = mode().timeout().toMillis();
         var age = olderThan.map(text -> Durations.parse(text).toMillis()).orElse(0L);
-        var lives = change.waits() ? Math.max(timeoutMs, WATCHED_MS) : UNWATCHED_MS;
+        var lives = mode().waits() ? Math.max(timeoutMs, WATCHED_MS) : UNWATCHED_MS;
         return new PrunePlan(mirror, ids, stamp.nowMs() - age, daemonsNowMs + lives);
     }
 
@@ -108,8 +116,8 @@ final class SalvagePruneCommand extends MirrorVerb {
     private PruneReport await(Destination destination, PrunePlan.Decision decision) {
         ProgressLines progress = invocation().progress(VERB + " " + mirror + ": ");
         var waiter = new Waiter(
-                destination, context().clock(), change.timeout(), true, progress, "the daemons continue deleting");
-        Requests requests = new Requests(invocation(), destination, mirror, change.timeout());
+                destination, context().clock(), mode().timeout(), true, progress, "the daemons continue deleting");
+        Requests requests = new Requests(invocation(), destination, mirror, mode().timeout());
         return report(decision, (key, request) -> {
             var node = request.nodeId();
             progress.update("waiting for the daemon on node " + node);

@@ -3,6 +3,8 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.VersionProvider;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.request.Preview;
+import io.kmirrord.cli.request.StateChange;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -50,13 +52,6 @@ public final class Verbs {
             synopsisSubcommandLabel = "COMMAND")
     static final class Rpo {}
 
-    /** Returns a command whose class serves more than one name. */
-    static CommandLine named(ClusterVerb command, String name, String... description) {
-        var line = new CommandLine(command);
-        line.getCommandSpec().name(name).usageMessage().description(description);
-        return line;
-    }
-
     /** Returns whether a command, or what stands below it, takes the options of clusters. */
     public static boolean talksToACluster(CommandSpec command) {
         return command.userObject() instanceof ClusterVerb
@@ -94,35 +89,35 @@ public final class Verbs {
 
     private static Map<String, Supplier<Object>> all() {
         Map<String, Supplier<Object>> all = new LinkedHashMap<>();
-        all.put("create", CreateCommand::new);
-        all.put("delete", DeleteCommand::new);
-        all.put("list", ListCommand::new);
-        all.put("describe", DescribeCommand::new);
-        all.put("lag", LagCommand::new);
+        all.put("create", () -> new CreateCommand().line());
+        all.put("delete", () -> new DeleteCommand().line());
+        all.put("list", () -> new ListCommand().line());
+        all.put("describe", () -> new DescribeCommand().line());
+        all.put("lag", () -> new LagCommand().line());
         all.put("explain", ExplainCommand::new);
-        all.put("history", HistoryCommand::new);
+        all.put("history", () -> new HistoryCommand().line());
         all.put(
                 "plan",
                 () -> group(
                         new Plan(),
-                        PlanCommand.line(DesiredStateVerb.FAILOVER),
-                        PlanCommand.line(DesiredStateVerb.PROMOTE),
-                        new PlanSwitchoverCommand(),
-                        PlanFailbackCommand.line()));
+                        PlanCommand.of(DesiredStateVerb.FAILOVER, Preview.FAILOVER),
+                        PlanCommand.of(DesiredStateVerb.PROMOTE, Preview.PROMOTE),
+                        new PlanSwitchoverCommand().line(),
+                        PlanFailbackCommand.withOptionsOfStart()));
         all.put("check", CheckCommand::new);
         all.put("diff", DiffCommand::new);
-        all.put("verify", VerifyCommand::new);
-        all.put("config", ConfigCommand::new);
+        all.put("verify", () -> new VerifyCommand().line());
+        all.put("config", () -> new ConfigCommand().line());
         all.put("apply", ApplyCommand::new);
         all.put("export", ExportCommand::new);
         all.put("migrate-mm2", MigrateMm2Command::new);
-        all.put("start", StartCommand::new);
+        all.put("start", () -> new StartCommand().line());
         addDesiredStates(all);
-        all.put("promote", () -> ChangeOptions.hiding(new PromoteCommand(), "--no-wait"));
-        all.put("switchover", () -> ChangeOptions.hiding(new SwitchoverCommand(), "--no-wait"));
-        all.put("failback", FailbackCommand::new);
-        all.put("end-drill", () -> ChangeOptions.hiding(new EndDrillCommand(), "--no-wait"));
-        all.put("sync", () -> ChangeOptions.hiding(new SyncCommand(), "--no-wait", "--dry-run"));
+        all.put("promote", () -> new PromoteCommand().line());
+        all.put("switchover", () -> new SwitchoverCommand().line());
+        all.put("failback", () -> new FailbackCommand().line());
+        all.put("end-drill", () -> new EndDrillCommand().line());
+        all.put("sync", () -> new SyncCommand().line());
         all.put("rpo", () -> group(new Rpo(), new RpoSetCommand(), new RpoReleaseCommand()));
         all.put(
                 "salvage",
@@ -131,7 +126,7 @@ public final class Verbs {
                         new SalvageListCommand(),
                         new SalvageShowCommand(),
                         new SalvageExportCommand(),
-                        new SalvagePruneCommand()));
+                        new SalvagePruneCommand().line()));
         all.put("state", () -> group(new State(), new StateExportCommand(), new StateImportCommand()));
         all.put("serve", ServeCommand::new);
         return all;
@@ -148,38 +143,32 @@ public final class Verbs {
     private static void addDesiredStates(Map<String, Supplier<Object>> all) {
         all.put(
                 "stop",
-                () -> named(
-                        new StopCommand(DesiredStateVerb.STOP),
-                        "stop",
-                        "Stops mirroring permanently and makes the topics writable.",
-                        "The source is not needed. Records that have not been replicated stay only on the source.",
-                        "On a terminal, prompts for confirmation unless --yes is given."));
+                () -> new DesiredStateCommand<>(StateChange.STOP)
+                        .named(
+                                "stop",
+                                "Stops mirroring permanently and makes the topics writable.",
+                                "The source is not needed. Records that have not been replicated stay only on the source.",
+                                "On a terminal, prompts for confirmation unless --yes is given."));
         all.put(
                 "failover",
-                () -> named(
-                        new FailoverCommand(),
-                        "failover",
-                        "Makes the topics writable immediately, without the source.",
-                        "Records that have not been replicated stay only on the source, and open transactions are aborted.",
-                        "On a terminal, prompts for confirmation unless --yes is given.",
-                        "Offline partitions stop automatically when they have a leader again."));
+                () -> new FailoverCommand()
+                        .named(
+                                "failover",
+                                "Makes the topics writable immediately, without the source.",
+                                "Records that have not been replicated stay only on the source, and open transactions are aborted.",
+                                "On a terminal, prompts for confirmation unless --yes is given.",
+                                "Offline partitions stop automatically when they have a leader again."));
         all.put(
                 "pause",
-                () -> named(
-                        new DesiredStateCommand(DesiredStateVerb.PAUSE),
-                        "pause",
-                        "Pauses replication; the topics stay read-only."));
+                () -> new DesiredStateCommand<>(StateChange.PAUSE)
+                        .named("pause", "Pauses replication; the topics stay read-only."));
         all.put(
                 "resume",
-                () -> named(
-                        new DesiredStateCommand(DesiredStateVerb.RESUME),
-                        "resume",
-                        "Resumes replication of paused topics."));
+                () -> new DesiredStateCommand<>(StateChange.RESUME)
+                        .named("resume", "Resumes replication of paused topics."));
         all.put(
                 "recover",
-                () -> named(
-                        new DesiredStateCommand(DesiredStateVerb.RECOVER),
-                        "recover",
-                        "Retries FAILED partitions now and resets their retry count."));
+                () -> new DesiredStateCommand<>(StateChange.RECOVER)
+                        .named("recover", "Retries FAILED partitions now and resets their retry count."));
     }
 }

@@ -13,6 +13,7 @@ import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.server.http.ApiRequest;
 import io.kmirrord.cli.server.http.HttpListener;
 import io.kmirrord.statemachine.Desired;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.request.Field;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -175,7 +176,7 @@ final class LimitsTest extends ApiFixture {
         for (Route route : Stream.of(Route.values()).filter(Route::changes).toList()) {
             String start = route.method + " "
                     + new Route.Target(route, "west", "").path().substring("/v1/".length());
-            for (Field field : route.fields) {
+            for (Field field : route.fields()) {
                 for (String value : List.of("null", "-1", "1e99", "[[]]", "{'a':1}", text, "[" + text + "]")) {
                     Reply reply = unvalidated(api, "admin", start + " {'" + field.key + "':" + value + "}", "key");
                     assertThat(reply.status()).as(reply.text()).isEqualTo(400);

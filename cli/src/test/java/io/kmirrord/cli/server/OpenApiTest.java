@@ -39,7 +39,7 @@ final class OpenApiTest {
                             route.method,
                             route.path,
                             route.role.needs,
-                            code(route.fields.stream().map(field -> field.key))));
+                            code(route.fields().stream().map(field -> field.key))));
         }
         text.append("\nWithout ALTER on the cluster, only these settings can be changed: ")
                 .append(code(AccessRules.OWNER_SETTINGS.stream()))

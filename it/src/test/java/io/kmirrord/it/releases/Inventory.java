@@ -65,7 +65,7 @@ final class Inventory {
             Map.entry("state", REPORT + "StateReport"),
             Map.entry("sync", REPORT + "SyncNowReport"),
             Map.entry("verify", REPORT + "VerifyReport"),
-            Map.entry("verify-request", "io.kmirrord.cli.verb.VerifyCommand$Said"));
+            Map.entry("verify-request", "io.kmirrord.cli.request.Verify$Acknowledgement"));
 
     private static final Pattern TABLE = Pattern.compile("new TextTable\\(((?:\\s*\"[^\"]*\",?)+)");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.cli.server;
+package io.kmirrord.cli.request;
 
 import io.kmirrord.cli.cluster.Destination;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the state topic at most once for a request and its operation. For one thread at a time. */
-final class LazyState implements AutoCloseable {
+public final class LazyState implements AutoCloseable {
     private final Supplier<Destination> opening;
     private @Nullable Destination opened;
 
-    LazyState(Supplier<Destination> opening) {
+    public LazyState(Supplier<Destination> opening) {
         this.opening = opening;
     }
 
-    Destination get() {
+    public Destination get() {
         if (opened == null) {
             opened = opening.get();
         }
@@ -22,7 +22,7 @@ final class LazyState implements AutoCloseable {
     }
 
     /** Passes the connection to an operation that outlives the request. */
-    LazyState handOver() {
+    public LazyState handOver() {
         LazyState next = new LazyState(opening);
         next.opened = opened;
         opened = null;

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.request;
+
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.mirror.MirrorQueries;
+import io.kmirrord.cli.report.Report;
+import java.time.Duration;
+
+/** A request to have every daemon test the source. */
+public record Check(Duration timeout) implements Request<Report> {
+
+    public static final Syntax<Check> SYNTAX = Syntax.of(
+            Check::of,
+            Parameter.of(
+                    Field.TIMEOUT,
+                    "DURATION",
+                    "How long to wait for the daemons, such as 30s or 5m; default " + Parameter.DEFAULT_TIMEOUT + "."));
+
+    private static Check of(Arguments given) {
+        return new Check(given.mode().timeout());
+    }
+
+    @Override
+    public Report run(Invocation call, LazyState state, Consent consent) {
+        return new MirrorQueries(call).check(state.get(), timeout);
+    }
+}

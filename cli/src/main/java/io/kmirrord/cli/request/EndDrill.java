@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.request;
+
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.start.EndDrillRun;
+import io.kmirrord.cli.report.Report;
+import io.kmirrord.statetopic.TopicPatterns;
+
+/** A request to remove the test records of a drill and resume mirroring. */
+public record EndDrill(ChangeMode mode, TopicPatterns topics, boolean confirmConsumers) implements Request<Report> {
+
+    public static final Syntax<EndDrill> SYNTAX = Syntax.of(
+            EndDrill::of,
+            Parameter.TOPICS,
+            Parameter.flag(
+                    Field.CONFIRM_CONSUMERS,
+                    "Allow the truncation although groups with active members consume the partitions on the destination. Those consumers can skip or reread records."),
+            Parameter.NO_WAIT.hidden(),
+            Parameter.TIMEOUT,
+            Parameter.DRY_RUN,
+            Parameter.YES,
+            Parameter.ALL);
+
+    private static EndDrill of(Arguments given) {
+        given.reject(EndDrillRun.VERB, Field.NO_WAIT);
+        return new EndDrill(given.mode(), given.patterns(Field.TOPICS), given.has(Field.CONFIRM_CONSUMERS));
+    }
+
+    @Override
+    public Report run(Invocation call, LazyState state, Consent consent) {
+        return new EndDrillRun(call, mode, topics, confirmConsumers).carryOut(state.get(), consent);
+    }
+}

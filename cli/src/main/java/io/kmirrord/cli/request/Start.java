@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.request;
+
+import io.kmirrord.cli.operation.Change;
+import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.start.StartRun;
+import io.kmirrord.cli.plan.StartRequestPlan;
+import io.kmirrord.cli.report.Report;
+import io.kmirrord.statetopic.TopicPatterns;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** A request to start replicating topics. The components are those of {@link StartRequestPlan}. */
+public record Start(
+        ChangeMode mode,
+        TopicPatterns includes,
+        TopicPatterns excludes,
+        boolean overwriteLocal,
+        boolean confirmCut,
+        long confirmedLoss,
+        long fromMs,
+        boolean replaceEmpty,
+        boolean confirmConsumers)
+        implements Request<Report> {
+    private static final String DEFAULT_FROM = "earliest";
+
+    static final Parameter CONFIRM_LOSS = Parameter.of(
+            Field.CONFIRM_LOSS,
+            "RECORDS",
+            "Allow up to this many records that were written on the destination to be salvaged and then truncated. A rejected start and --dry-run report the number.");
+
+    public static final Syntax<Start> SYNTAX = Syntax.of(
+            Start::of,
+            Parameter.TOPICS,
+            Parameter.of(
+                    Field.EXCLUDE,
+                    "PATTERN",
+                    "Topic names or RE2 patterns that are never mirrored; takes precedence over --topics."),
+            Parameter.flag(
+                    Field.OVERWRITE_LOCAL,
+                    "Allow a destination log that contains its own records to be emptied and replicated from scratch."),
+            Parameter.flag(
+                    Field.REPLACE_EMPTY,
+                    "Allow a different destination topic of the same name to be deleted and replaced, if it was never written to. Use it for a topic that a consumer auto-created; the consumer can keep running."),
+            Parameter.flag(Field.CONFIRM_CUT, "Allow a truncation larger than max.cut.records or max.cut.bytes."),
+            CONFIRM_LOSS,
+            Parameter.flag(
+                    Field.CONFIRM_CONSUMERS,
+                    "Allow a truncation although groups with active members consume the partitions on the destination. Those consumers can skip or reread records."),
+            Parameter.of(
+                    Field.FROM,
+                    "TIME",
+                    "Where replication starts for topics that do not exist on the destination yet: earliest, latest, or a time such as 2026-12-24T06:00Z; default "
+                            + DEFAULT_FROM + ". Older records are not replicated."),
+            Parameter.NO_WAIT,
+            Parameter.TIMEOUT,
+            Parameter.DRY_RUN,
+            Parameter.ALL);
+
+    private static Start of(Arguments given) {
+        return new Start(
+                given.mode(),
+                given.includes(Field.TOPICS),
+                given.patterns(Field.EXCLUDE),
+                given.has(Field.OVERWRITE_LOCAL),
+                given.has(Field.CONFIRM_CUT),
+                given.number(Field.CONFIRM_LOSS).orElse(0L),
+                given.parsed(
+                        Field.FROM,
+                        () -> StartRequestPlan.parseFrom(given.text(Field.FROM).orElse(DEFAULT_FROM), given.nowMs())),
+                given.has(Field.REPLACE_EMPTY),
+                given.has(Field.CONFIRM_CONSUMERS));
+    }
+
+    @Override
+    public Report run(Invocation call, LazyState state, Consent consent) {
+        return with(
+                call,
+                state,
+                (run, plan) ->
+                        mode.dryRun() ? StartRun.withoutEmptyDetails(run.preview(plan)) : run.start(plan, List.of()));
+    }
+
+    /** Opens the state topic, and passes the start to an action that previews it or carries it out. */
+    public Report with(Invocation call, LazyState state, BiFunction<StartRun, StartRequestPlan, Report> action) {
+        StartRun run = new StartRun(new Change(call, mode, "start", call.mirror(), call.stamp()), state.get());
+        return action.apply(
+                run,
+                new StartRequestPlan(
+                        call.mirror(),
+                        includes,
+                        excludes,
+                        overwriteLocal,
+                        confirmCut,
+                        confirmedLoss,
+                        fromMs,
+                        run.expiresMs(),
+                        replaceEmpty,
+                        confirmConsumers));
+    }
+}

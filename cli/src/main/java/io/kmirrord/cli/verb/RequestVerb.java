@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.request.Arguments;
+import io.kmirrord.cli.request.Field;
+import io.kmirrord.cli.request.LazyState;
+import io.kmirrord.cli.request.Request;
+import io.kmirrord.cli.request.Syntax;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/** A command that the admin API has too. Its request declares the options; a subclass adds only those for the terminal and local files. */
+abstract class RequestVerb<R extends Request<?>> extends ClusterVerb {
+    private final Syntax<R> syntax;
+
+    RequestVerb(Syntax<R> syntax) {
+        this.syntax = syntax;
+    }
+
+    /** Returns the parser of the command. */
+    final CommandLine line() {
+        return CommandArguments.parser(this, syntax.parameters());
+    }
+
+    /** Returns the parser of a command whose class serves more than one name. */
+    final CommandLine named(String name, String... description) {
+        CommandLine line = line();
+        line.getCommandSpec().name(name).usageMessage().description(description);
+        return line;
+    }
+
+    @Override
+    final int run() {
+        R request = syntax.read(arguments());
+        try (LazyState state = new LazyState(this::openState)) {
+            return run(request, state);
+        }
+    }
+
+    /** Carries out the request and prints its result. Returns the exit code. */
+    abstract int run(R request, LazyState state);
+
+    Optional<String> namedMirror() {
+        return Optional.of(mirror());
+    }
+
+    Arguments arguments() {
+        return new CommandArguments(this, namedMirror(), Optional.empty());
+    }
+
+    Destination openState() {
+        return open(false);
+    }
+
+    Consent consent() {
+        return new Consent(arguments().has(Field.YES), context().terminal());
+    }
+
+    final void noteWarnings(LazyState state) {
+        state.get().warnings().forEach(warning -> note("warning: " + warning));
+    }
+}
