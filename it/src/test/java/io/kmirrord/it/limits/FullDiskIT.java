@@ -136,7 +136,7 @@ final class FullDiskIT {
     }
 
     @Test
-    void aFailoverDoesNotWaitForTheFollowerToLeaveTheIsr() {
+    void aFailoverThatCanDoWithoutAnInSyncFollowerKeepsItsFloor() {
         List<TopicPartition> followed = mirror("prompt").subList(0, 1);
         TopicPartition partition = followed.get(0);
         File segment = fixture.destinationLeader(partition)
@@ -144,14 +144,16 @@ final class FullDiskIT {
                 .get(0)
                 .resolve(partition + "/" + "0".repeat(20) + ".log")
                 .toFile();
-        volume.leaveFree(FLOOR);
+        volume.leaveFree(FLOOR + MIB / 2);
         write(followed, MIB);
         await(() -> segment.length() > MIB / 2);
 
         failOver("prompt");
 
+        awaitInSync(followed, 2);
+        assertThat(volume.freeBytes()).isGreaterThanOrEqualTo(FLOOR);
+        volume.leaveFree(AMPLE);
         awaitInSync(followed, 3);
-        assertThat(volume.freeBytes()).isBetween(FLOOR / 2, FLOOR - MIB / 2);
     }
 
     /** Returns the partitions that the small broker follows. */

@@ -26,7 +26,7 @@ public final class DiskSpace {
         /** Above the floor, so that followers with equally full disks can replicate everything and stay in the ISR. */
         LEADER(1.1),
         FOLLOWER(1),
-        /** For a follower that a stop, or the writes after it, would wait for. */
+        /** For a follower without which a stop, and the writes after it, would lack the minimum ISR. */
         NEEDED_FOLLOWER(0.1);
 
         private final double floors;

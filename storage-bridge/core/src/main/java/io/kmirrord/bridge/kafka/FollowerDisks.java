@@ -86,7 +86,7 @@ final class FollowerDisks {
         return node.fences().entry(log.topicId().orElse(Uuid.ZERO_UUID));
     }
 
-    /** A failover matters more than the floor. It waits for every in-sync replica, and for the minimum ISR. */
+    /** A failover matters more than the floor. Without the minimum ISR it would never end. */
     private DiskSpace.Level level(UnifiedLog log) {
         int number = log.topicPartition().partition();
         FenceEntry fence = fenceOf(log);
@@ -96,8 +96,8 @@ final class FollowerDisks {
         PartitionRegistration state =
                 node.fences().topics().getPartition(log.topicId().orElse(Uuid.ZERO_UUID), number);
         boolean needed = state != null
-                && (Arrays.stream(state.isr).anyMatch(id -> id == node.nodeId())
-                        || state.isr.length < Math.min(log.config().minInSyncReplicas, state.replicas.length));
+                && Arrays.stream(state.isr).filter(id -> id != node.nodeId()).count()
+                        < Math.min(log.config().minInSyncReplicas, state.replicas.length);
         return needed ? DiskSpace.Level.NEEDED_FOLLOWER : DiskSpace.Level.FOLLOWER;
     }
 
