@@ -6,8 +6,10 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.progress.VerifiedPartition;
+import io.kmirrord.statemachine.diff.Side;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +54,19 @@ public record VerifyReport(
         }
     }
 
-    /** A difference: offsets at which the replica of a node does not hold what the source holds. */
-    public record Row(String topic, int partition, int node, long firstOffset, long lastOffset, String difference) {}
+    /**
+     * A difference: offsets at which the replica of a node does not hold what the source's leader holds.
+     *
+     * @param cluster of the node
+     */
+    public record Row(
+            String topic,
+            int partition,
+            int node,
+            long firstOffset,
+            long lastOffset,
+            String difference,
+            Side cluster) {}
 
     /**
      * A partition that was not compared to its end.
@@ -103,7 +116,8 @@ public record VerifyReport(
                                 found.nodeId(),
                                 found.first(),
                                 found.last(),
-                                found.text())));
+                                found.text(),
+                                found.onSource() ? Side.SOURCE : Side.DESTINATION)));
             }
         }
         var verdict = all > 0
@@ -145,17 +159,22 @@ public record VerifyReport(
         var blocks = new ArrayList<String>();
         blocks.add(summary());
         if (!differences.isEmpty()) {
-            var table = new TextTable("TOPIC", "PARTITION", "NODE", "OFFSETS", "DIFFERENCE");
+            var table = new TextTable("TOPIC", "PARTITION", "NODE", "OFFSETS", "DIFFERENCE", "CLUSTER");
             differences.forEach(row -> table.row(
                     row.topic(),
                     row.partition(),
                     row.node(),
                     row.firstOffset() + " to " + row.lastOffset(),
-                    row.difference()));
+                    row.difference(),
+                    row.cluster().name().toLowerCase(Locale.ROOT)));
             blocks.add(table.toString());
         }
         if (moreDifferences > 0) {
             blocks.add(Plural.of(moreDifferences, "more difference") + " not listed");
+        }
+        if (differences.stream().anyMatch(row -> row.cluster() == Side.SOURCE)) {
+            blocks.add(
+                    "A follower on the source differs from its own leader, and either of them can be the wrong one. Repair the source before you change the destination: see docs/reference/upgrade-notes.md#check-compacted-topics.");
         }
         if (!notCompared.isEmpty()) {
             var table = new TextTable("TOPIC", "PARTITION", "COMPARED TO", "OF", "WHY NOT ALL");

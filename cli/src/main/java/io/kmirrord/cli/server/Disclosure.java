@@ -32,7 +32,7 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     /** Codes, times, ids, fixed sentences, and counts by code. */
     private static final Set<String> NAMELESS = words(
-            "arrived asOf at by certainty code commit consequence desired destination destinationClusterId effect health heldSince"
+            "arrived asOf at by certainty cluster code commit consequence desired destination destinationClusterId effect health heldSince"
                     + " host id job kind lastSign nextRetry notSyncedCounts number phase previousState severity since source sourceAwaySince"
                     + " sourceClusterId state states status topicId trend url verb verdict version wished");
 

@@ -99,11 +99,11 @@ final class Connections implements AutoCloseable {
         return source.profile().policy().refusal(topic);
     }
 
-    /** Reads at the source's leader. */
-    ReplicaReader source(Found found) {
+    /** Reads at one of the source's brokers, leader or follower. */
+    ReplicaReader source(int brokerId, Found found) {
         return sourceReaders
                 .computeIfAbsent(
-                        found.metadata().leaderId(),
+                        brokerId,
                         id -> new BrokerReader(
                                 "broker " + id + " of the source",
                                 source.client().openSession(id, options)))
@@ -125,6 +125,14 @@ final class Connections implements AutoCloseable {
         TopicConfigs there = configs(admin.configs(), topic);
         return there.isCompacted()
                 || (declared != null && declared.compactsAsExpected(there, configs(configsHere, topic)));
+    }
+
+    /** Returns whether the source compacts a topic. If its configs cannot be read, it may. */
+    boolean mayCompactOnSource(String topic) throws InterruptedException {
+        TopicConfigs configs = Objects.requireNonNull(
+                        await(admin.configs().read(Set.of(topic))).get(topic))
+                .configs();
+        return configs == null || configs.isCompacted();
     }
 
     /** Returns whether a topic has tiered storage on either side. */

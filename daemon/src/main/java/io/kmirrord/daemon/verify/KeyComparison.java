@@ -86,9 +86,15 @@ final class KeyComparison {
         Range(VerifyPass pass) {
             this.pass = pass;
             table = new KeyTable(replicas.size() + 1, capacity, pass.keysTo());
-            scans.add(new KeyScan(SOURCE, "the source", source, pass.from(), pass.end(), host));
-            replicas.forEach((node, reader) -> scans.add(
-                    new KeyScan(scans.size(), "the replica on node " + node, reader, pass.from(), pass.end(), host)));
+            scans.add(new KeyScan(SOURCE, "the source", true, source, pass.from(), pass.end(), host));
+            replicas.forEach((node, reader) -> scans.add(new KeyScan(
+                    scans.size(),
+                    CopyDifference.replica(node),
+                    CopyDifference.isOnSource(node),
+                    reader,
+                    pass.from(),
+                    pass.end(),
+                    host)));
         }
 
         @Nullable
@@ -125,7 +131,7 @@ final class KeyComparison {
                 if (table.replaced() > replaced) {
                     replacedBelow = Math.max(replacedBelow, lowest.get().position());
                 }
-                if (lowest.get().equals(scans.get(SOURCE))) {
+                if (lowest.get().isOnSource()) {
                     bytes += read;
                     host.readFromSource(read);
                 }

@@ -16,6 +16,7 @@ final class KeyScan {
 
     private final int log;
     private final String name;
+    private final boolean onSource;
     private final ReplicaReader reader;
     private final PartitionRun.Host host;
     private long position;
@@ -27,13 +28,18 @@ final class KeyScan {
      * @param log its index in the table
      * @param name for messages
      */
-    KeyScan(int log, String name, ReplicaReader reader, long from, long end, PartitionRun.Host host) {
+    KeyScan(int log, String name, boolean onSource, ReplicaReader reader, long from, long end, PartitionRun.Host host) {
         this.log = log;
         this.name = name;
+        this.onSource = onSource;
         this.reader = reader;
         this.position = from;
         this.end = end;
         this.host = host;
+    }
+
+    boolean isOnSource() {
+        return onSource;
     }
 
     long position() {
@@ -79,7 +85,7 @@ final class KeyScan {
     /** Returns whether the log has a record at an offset now. */
     boolean has(long offset) throws InterruptedException {
         LogPart part = readRetained(offset, 1);
-        if (log == KeyTable.SOURCE) {
+        if (onSource) {
             host.readFromSource(part.bytes().remaining());
         }
         boolean[] found = {false};

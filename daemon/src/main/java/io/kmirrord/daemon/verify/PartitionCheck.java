@@ -94,24 +94,51 @@ final class PartitionCheck implements PartitionRun.Host {
         }
         Connections.Found there = connections.atSource(name);
         Connections.Found here = connections.here(name);
-        absent.addAll(here.metadata().replicas());
-        absent.removeAll(here.metadata().isr());
-        Map<Integer, ReplicaReader> replicas = new HashMap<>();
+        List<Integer> lagging = outOfSync(here);
+        absent.addAll(lagging);
+        outOfSync(there).forEach(broker -> absent.add(CopyDifference.sourceNode(broker)));
+        Map<Integer, ReplicaReader> replicas = sourceFollowers(there);
         here.metadata().isr().forEach(node -> replicas.put(node, connections.replica(node, here)));
         VerifyPass pass = new PartitionRun(
-                        connections.source(there), replicas, parts.connector().maxBytes(), this)
+                        connections.source(there.metadata().leaderId(), there),
+                        replicas,
+                        parts.connector().maxBytes(),
+                        this)
                 .run(newest.hindered(""), Math.min(there.highWatermark(), here.highWatermark()));
-        return pass == null || absent.isEmpty() || !pass.problem().isEmpty()
+        return pass == null || lagging.isEmpty() || !pass.problem().isEmpty()
                 ? pass
-                : pass.hindered("the replicas on nodes " + absent + " are not in sync and were not compared");
+                : pass.hindered("the replicas on nodes " + lagging + " are not in sync and were not compared");
+    }
+
+    private static List<Integer> outOfSync(Connections.Found found) {
+        return found.metadata().replicas().stream()
+                .filter(broker -> !found.metadata().isr().contains(broker))
+                .toList();
+    }
+
+    /**
+     * A former destination can have a follower that missed a truncation. Kafka's leader epochs repair it unless compaction has moved
+     * their start offsets, so the followers of other topics are not worth the traffic.
+     */
+    private Map<Integer, ReplicaReader> sourceFollowers(Connections.Found source) throws InterruptedException {
+        Map<Integer, ReplicaReader> followers = new HashMap<>();
+        if (source.metadata().isr().size() > 1 && connections.mayCompactOnSource(partition.topic())) {
+            for (int broker : source.metadata().isr()) {
+                ReplicaReader reader = connections.source(broker, source);
+                if (broker != source.metadata().leaderId() && reader.servesConsumers(source.highWatermark())) {
+                    followers.put(CopyDifference.sourceNode(broker), reader);
+                }
+            }
+        }
+        return followers;
     }
 
     private void report(VerifyPass pass) {
         for (CopyDifference one : pass.differences()) {
             LOG.error(
-                    "{}: the replica on node {} differs from the source at offsets {} to {}: {}",
+                    "{}: {} differs from the source at offsets {} to {}: {}",
                     partition,
-                    one.nodeId(),
+                    CopyDifference.replica(one.node()),
                     one.first(),
                     one.last(),
                     one.text());

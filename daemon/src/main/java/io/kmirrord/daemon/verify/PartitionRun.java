@@ -56,6 +56,14 @@ final class PartitionRun {
 
     /** Answers for one offset. */
     private record Parts(LogPart source, Map<Integer, LogPart> copies) {
+        long sourceBytes() {
+            return source.bytes().remaining()
+                    + copies.entrySet().stream()
+                            .filter(copy -> CopyDifference.isOnSource(copy.getKey()))
+                            .mapToLong(copy -> copy.getValue().bytes().remaining())
+                            .sum();
+        }
+
         boolean lacksRecords(long offset) {
             return Stream.concat(Stream.of(source), copies.values().stream())
                     .anyMatch(part ->
@@ -67,7 +75,7 @@ final class PartitionRun {
         String behind(long offset) {
             for (Map.Entry<Integer, LogPart> copy : copies.entrySet()) {
                 if (copy.getValue().highWatermark() < offset) {
-                    return "the replica on node " + copy.getKey();
+                    return CopyDifference.replica(copy.getKey());
                 }
             }
             return source.highWatermark() < offset ? "the source" : null;
@@ -82,7 +90,7 @@ final class PartitionRun {
     private final Host host;
 
     /**
-     * @param replicas by node id
+     * @param replicas by {@link CopyDifference#node}
      * @param maxBytes of one reading
      */
     PartitionRun(ReplicaReader source, Map<Integer, ReplicaReader> replicas, int maxBytes, Host host) {
@@ -136,12 +144,16 @@ final class PartitionRun {
             parts = read(end, 1);
         }
         long start = parts.source().logStart();
-        for (LogPart copy : parts.copies().values()) {
-            start = Math.max(start, copy.logStart());
+        long destinationStart = start;
+        for (Map.Entry<Integer, LogPart> copy : parts.copies().entrySet()) {
+            start = Math.max(start, copy.getValue().logStart());
+            if (!CopyDifference.isOnSource(copy.getKey())) {
+                destinationStart = Math.max(destinationStart, copy.getValue().logStart());
+            }
         }
         return pass.within(Math.min(start, end), pass.end() < 0 ? end : Math.min(pass.end(), end))
-                .withSourceOnly(
-                        Math.max(0, Math.min(start, end) - parts.source().logStart()));
+                .withSourceOnly(Math.max(
+                        0, Math.min(destinationStart, end) - parts.source().logStart()));
     }
 
     /** Reads again what differs, until it does so twice in the same way. */
@@ -180,7 +192,7 @@ final class PartitionRun {
                 differences.addAll(some.differences());
             }
         }
-        return new Step(next, parts.source().bytes().remaining(), excused, differences);
+        return new Step(next, parts.sourceBytes(), excused, differences);
     }
 
     /** A read from tiered storage that times out or is throttled returns no records and no error, which proves nothing. */

@@ -70,10 +70,10 @@ final class VerifyPlan {
             List<CopyDifference> earlier =
                     last == null || last.generation() != now.generation() ? List.of() : last.differences();
             List<CopyDifference> kept = earlier.stream()
-                    .filter(one -> absent.contains(one.nodeId()) || (!now.isComplete() && now.differing() == 0))
+                    .filter(one -> absent.contains(one.node()) || (!now.isComplete() && now.differing() == 0))
                     .map(one -> one.text().startsWith(EARLIER)
                             ? one
-                            : new CopyDifference(one.nodeId(), one.first(), one.last(), EARLIER + one.text()))
+                            : new CopyDifference(one.node(), one.first(), one.last(), EARLIER + one.text()))
                     .toList();
             boolean suspect = now.followUp() || (last != null && last.differing() > 0);
             return now.advanced(now.to(), 0, 0, kept)

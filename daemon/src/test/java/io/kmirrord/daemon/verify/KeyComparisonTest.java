@@ -2,7 +2,9 @@
 package io.kmirrord.daemon.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.verify.CopyDifference;
 import io.kmirrord.statemachine.verify.VerifyPass;
 import java.nio.ByteBuffer;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,6 +100,34 @@ final class KeyComparisonTest implements PartitionRun.Host {
         assertThat(pass.differing()).isZero();
         assertThat(pass.isComplete()).isFalse();
         assertThat(pass.problem()).contains("not replicated yet");
+    }
+
+    @Test
+    void aFollowerOfTheSourceIsComparedAndCountsTowardsTheSourcesBytes() throws InterruptedException {
+        CompactedLog original = new CompactedLog().append("+a _ +h");
+        CompactedLog stale = new CompactedLog().append("+a +ghost +h");
+        int follower = CopyDifference.sourceNode(0);
+
+        VerifyPass pass =
+                Objects.requireNonNull(new PartitionRun(original, Map.of(0, original, follower, stale), 2, this)
+                        .run(VerifyPass.begin(1, 5), stale.end));
+
+        assertThat(pass.differences())
+                .extracting(one -> CopyDifference.replica(one.node()))
+                .containsExactly("the replica on node 0 of the source");
+        assertThat(pass.bytes()).isGreaterThan(verify("+a _ +h", "+a +ghost +h").bytes());
+    }
+
+    @Test
+    void onlyAFollowerThatServesNoConsumersIsLeftOut() throws InterruptedException {
+        assertThat(new CompactedLog().append("+a").servesConsumers(1)).isTrue();
+        assertThat(failing(Errors.NOT_LEADER_OR_FOLLOWER).servesConsumers(1)).isFalse();
+        assertThatThrownBy(() -> failing(Errors.KAFKA_STORAGE_ERROR).servesConsumers(1))
+                .hasMessageContaining("KAFKA_STORAGE_ERROR");
+    }
+
+    private static ReplicaReader failing(Errors error) {
+        return (offset, maxBytes) -> CompletableFuture.failedFuture(WireException.found(error, error.name()));
     }
 
     @Test

@@ -134,4 +134,13 @@ final class AbsentBrokerIT {
                 .hasSize(2)
                 .allMatch(line -> line.contains("missed a truncation to offset 2"));
     }
+
+    @Test
+    @Order(5)
+    void afterTheSwitchBackEveryReplicaOfBothClustersHasTheSameTable() {
+        sites.run(ExitCode.OK, "west switchover east --yes");
+
+        sites.awaitEqual(table, 1, 2, 3);
+        assertThat(sites.run(ExitCode.OK, "east verify west --topics t-table")).contains("equal; 1 of 1");
+    }
 }

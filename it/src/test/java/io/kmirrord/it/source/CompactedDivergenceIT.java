@@ -279,6 +279,7 @@ final class CompactedDivergenceIT {
 
         KafkaNode node = follower("unseen");
         replaceLog(node, stale);
+        awaitInSync("unseen", 3);
         JsonNode found = differences("unseen");
         assertThat(found.findValuesAsText("difference")).containsExactly(DELETED, GHOST);
         assertThat(found.findValuesAsText("node")).containsOnly(Integer.toString(node.id()));
@@ -290,7 +291,33 @@ final class CompactedDivergenceIT {
                 .allMatch(text -> text.startsWith("found earlier"));
         Files.move(directory(node), node.logDirs().get(0).resolveSibling("unseen-0.stale"));
         node.start();
+        requireRepaired("unseen");
 
+        findAndRepairOnTheSource(stale);
+    }
+
+    /** After a switch back, the replica that missed the failback's truncation belongs to the source. */
+    private static void findAndRepairOnTheSource(byte[] stale) throws IOException {
+        Leaders leaders = new Leaders(fixture.sourceOffsets().admin());
+        LaggingLeaders replicas = new LaggingLeaders(source, leaders.admin());
+        KafkaNode node = source.node(2);
+        replaceLog(node, stale);
+        replicas.awaitInSync(partition("unseen"), 2);
+        JsonNode asFollower = differences("unseen");
+        assertThat(asFollower.findValuesAsText("difference")).containsExactly(DELETED, GHOST);
+        assertThat(asFollower.findValuesAsText("node")).containsOnly("2");
+        assertThat(asFollower.findValuesAsText("cluster")).containsOnly("SOURCE");
+
+        leaders.moveTo(partition("unseen"), node.id());
+        assertThat(require(ExitCode.DIFFERENCES, "verify --topics unseen").out())
+                .containsPattern("unseen +0 +1 .*  source")
+                .containsPattern("unseen +0 +3 .*  destination")
+                .contains("differs from its own leader");
+
+        assertThat(node.stop()).isTrue();
+        Files.move(directory(node), node.logDirs().get(0).resolveSibling("unseen-0.stale"));
+        node.start();
+        replicas.awaitInSync(partition("unseen"), 2);
         requireRepaired("unseen");
     }
 
@@ -308,6 +335,5 @@ final class CompactedDivergenceIT {
         }
         Files.write(directory(node).resolve("0".repeat(20) + ".log"), batches);
         node.start();
-        awaitInSync("unseen", 3);
     }
 }

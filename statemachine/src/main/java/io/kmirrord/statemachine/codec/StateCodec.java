@@ -308,6 +308,7 @@ public final class StateCodec {
                 compared.putIfAbsent("sourceOnly", LongNode.valueOf(0));
                 compared.putIfAbsent("keysTo", IntNode.valueOf(0));
                 compared.putIfAbsent("followUp", BooleanNode.FALSE);
+                supplyToDifferences(compared);
             }
         }
         supplyConfigSync(value);
@@ -350,6 +351,14 @@ public final class StateCodec {
         }
         supplyAddedToSyncs(value);
         supplyAddedToRpo(value);
+    }
+
+    private static void supplyToDifferences(ObjectNode pass) {
+        for (JsonNode difference : pass.path("differences")) {
+            if (difference instanceof ObjectNode one) {
+                one.putIfAbsent("onSource", BooleanNode.FALSE);
+            }
+        }
     }
 
     private static void supplyAddedToRpo(ObjectNode value) {

@@ -4,23 +4,50 @@ package io.kmirrord.statemachine.verify;
 import io.kmirrord.statemachine.settings.Printable;
 
 /**
- * Offsets at which a replica does not hold what the source holds. Immutable.
+ * Offsets at which a replica does not hold what the source's leader holds. Immutable.
  *
  * @param nodeId broker whose replica it is
  * @param first first offset concerned
  * @param last last offset concerned
  * @param text what differs, a phrase
+ * @param onSource whether the broker is a follower on the source
  */
-public record CopyDifference(int nodeId, long first, long last, String text) {
+public record CopyDifference(int nodeId, long first, long last, String text, boolean onSource) {
     /** Texts may quote answers of another cluster: as they are read back, so that a result is the same then. */
     public CopyDifference {
         text = Printable.line(text);
     }
 
+    /** Creates a difference of a {@link #node}. */
+    public CopyDifference(int node, long first, long last, String text) {
+        this(brokerId(node), first, last, text, isOnSource(node));
+    }
+
+    /** Identifies the broker among those of both clusters, whose ids overlap. On the destination, it is the broker's id. */
+    public int node() {
+        return onSource ? sourceNode(nodeId) : nodeId;
+    }
+
+    /** Returns the {@link #node} of a broker of the source. */
+    public static int sourceNode(int brokerId) {
+        return ~brokerId;
+    }
+
+    public static boolean isOnSource(int node) {
+        return node < 0;
+    }
+
+    private static int brokerId(int node) {
+        return isOnSource(node) ? ~node : node;
+    }
+
+    /** Names the replica of a {@link #node} in a message. */
+    public static String replica(int node) {
+        return "the replica on node " + brokerId(node) + (isOnSource(node) ? " of the source" : "");
+    }
+
     /** Returns whether another difference goes on where this one ends. */
     boolean continues(CopyDifference next) {
-        return next.nodeId() == nodeId
-                && next.first() == last + 1
-                && next.text().equals(text);
+        return next.node() == node() && next.first() == last + 1 && next.text().equals(text);
     }
 }

@@ -155,10 +155,10 @@ public record VerifyPass(
         List<CopyDifference> all = new ArrayList<>(differences);
         int count = differing;
         for (CopyDifference one : found) {
-            int before = lastOf(all, one.nodeId());
+            int before = lastOf(all, one.node());
             if (before >= 0 && all.get(before).continues(one)) {
                 CopyDifference begun = all.get(before);
-                all.set(before, new CopyDifference(one.nodeId(), begun.first(), one.last(), one.text()));
+                all.set(before, new CopyDifference(one.node(), begun.first(), one.last(), one.text()));
                 continue;
             }
             count++;
@@ -185,7 +185,7 @@ public record VerifyPass(
 
     private static int lastOf(List<CopyDifference> all, int nodeId) {
         for (int i = all.size() - 1; i >= 0; i--) {
-            if (all.get(i).nodeId() == nodeId) {
+            if (all.get(i).node() == nodeId) {
                 return i;
             }
         }
