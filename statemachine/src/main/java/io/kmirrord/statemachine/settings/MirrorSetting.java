@@ -60,6 +60,13 @@ public final class MirrorSetting {
             0,
             1L << 40,
             "Maximum fetch throughput of the mirror, per daemon; `0` means no [limit](daemon.md#limits)");
+    static final Setting<Long> FETCH_INTERVAL = TABLE.number(
+            MirrorSettings.FETCH_INTERVAL,
+            100,
+            0,
+            1_000,
+            "Interval between the [rounds](daemon.md#rounds) in which new records are replicated. It saves CPU time and adds"
+                    + " to the RPO; `0` replicates immediately. If it is not set, mirrors created before 0.5.0 use `0`");
 
     static final Setting<Integer> REPLICATION_FACTOR = TABLE.integer(
             "replication.factor",

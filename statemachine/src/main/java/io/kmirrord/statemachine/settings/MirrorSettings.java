@@ -18,6 +18,7 @@ import java.util.TreeSet;
  *
  * @param source where to read
  * @param fetchBytesPerSecond what each daemon fetches for the mirror at most; 0: no limit
+ * @param fetchIntervalMs between rounds of fetches, with the default of new mirrors
  * @param replicationFactor of topics that are created; -1: as the destination has it
  * @param retry of failures
  * @param onGap reaction to retention at the source that overtook the mirror
@@ -32,6 +33,7 @@ import java.util.TreeSet;
 public record MirrorSettings(
         SourceSettings source,
         long fetchBytesPerSecond,
+        long fetchIntervalMs,
         short replicationFactor,
         CutLimits limits,
         RetryPolicy retry,
@@ -51,8 +53,10 @@ public record MirrorSettings(
     public static final String CONSISTENT = "consistent.failover";
     public static final String IGNORED_NODES = "nodes.ignored";
 
-    /** The one setting that changes while copies run on. */
+    /** This setting and {@link #FETCH_INTERVAL} change without a restart of replication. */
     public static final String FETCH_BYTES_PER_SECOND = "fetch.bytes.per.second";
+
+    public static final String FETCH_INTERVAL = "fetch.interval.ms";
 
     /** Reactions to the deletion of a mirrored topic at the source. Never are data deleted. */
     public enum OnSourceDelete {
@@ -78,6 +82,7 @@ public record MirrorSettings(
         MirrorSettings settings = new MirrorSettings(
                 SourceSettings.from(reader),
                 reader.get(MirrorSetting.FETCH_BYTES_PER_SECOND),
+                reader.get(MirrorSetting.FETCH_INTERVAL),
                 factor(reader),
                 new CutLimits(reader.get(MirrorSetting.MAX_CUT_RECORDS), reader.get(MirrorSetting.MAX_CUT_BYTES)),
                 retry(reader),
