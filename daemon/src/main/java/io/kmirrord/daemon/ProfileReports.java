@@ -6,6 +6,7 @@ import io.kmirrord.daemon.source.profile.SourceProfiles;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
  * here. Confined to the node queue.
  */
 record ProfileReports(EventQueue node, StateTopic topic, StateWriter writer, SourceProfiles profiles, int nodeId) {
-    static final String REASON = "PROFILE_UNUSABLE";
 
     private static final Logger LOG = LoggerFactory.getLogger(ProfileReports.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
@@ -60,7 +60,8 @@ record ProfileReports(EventQueue node, StateTopic topic, StateWriter writer, Sou
                 String why = problems.get(recorded.profile());
                 List<Skipped> skipped = why == null
                         ? List.of()
-                        : List.of(new Skipped("source profile", recorded.profile(), REASON, why));
+                        : List.of(new Skipped(
+                                "source profile", recorded.profile(), SyncReason.PROFILE_UNUSABLE.name(), why));
                 MirrorState state = new MirrorState(topic, writer, mirror, nodeId, System::currentTimeMillis);
                 write(new ReportWriter(state, subject()).records(recorded.reports(), skipped));
             });

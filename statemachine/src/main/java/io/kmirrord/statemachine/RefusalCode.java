@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** The reasons for which a coordinator rejects a start or skips a topic. The names are stored, and appear in JSON as {@code reason}. */
 public enum RefusalCode {
     RESERVED_NODE_ID(
@@ -27,13 +30,14 @@ public enum RefusalCode {
     IN_ANOTHER_MIRROR("another mirror has the topic", "exclude it, or stop it in that mirror"),
     ALSO_CLAIMED("another mirror claimed the topic at the same time", "exclude it from one of them"),
     EXISTS_AT_DESTINATION(
-            "the destination already has a topic of that name", "follow the message, or exclude the topic"),
+            "the destination already has a topic of that name",
+            "follow the message or `mirrorctl explain TOPIC`, or exclude the topic"),
     NAME_CONFLICT(
             "the topic's name or id conflicts with another destination topic",
-            "follow the message, or exclude the topic"),
+            "follow the message or `mirrorctl explain TOPIC`, or exclude the topic"),
     MORE_PARTITIONS_AT_DESTINATION(
             "the topic has more partitions on the destination than on the source",
-            "follow the message, or exclude the topic"),
+            "follow the message or `mirrorctl explain TOPIC`, or exclude the topic"),
     REMOTE_STORAGE_AT_DESTINATION(
             "the topic is to use tiered storage, which a node does not support",
             "upgrade the named nodes, or exclude the topic"),
@@ -72,6 +76,16 @@ public enum RefusalCode {
     RefusalCode(String meaning, String remedy) {
         this.meaning = meaning;
         this.remedy = remedy;
+    }
+
+    /** Looks up a stored reason; empty for one that this release does not know. */
+    public static Optional<RefusalCode> of(String stored) {
+        return Stream.of(values()).filter(code -> code.is(stored)).findFirst();
+    }
+
+    /** Returns whether a stored reason is this one. */
+    public boolean is(String stored) {
+        return name().equals(stored);
     }
 
     public String meaning() {

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -48,7 +49,8 @@ public record ReportWriter(MirrorState state, String subject) {
 
     /** Writes down that a round came to nothing; what the last one skipped stays. */
     public void failed(String why) {
-        Skipped all = new Skipped(subject, "all of them", "ROUND_FAILED", "not compared with the source: " + why);
+        Skipped all = new Skipped(
+                subject, "all of them", SyncReason.ROUND_FAILED.name(), "not compared with the source: " + why);
         write(() ->
                 failure(await(() -> state.topic().read(view -> SyncReports.of(view, state.mirror(), subject))), all));
     }

@@ -12,9 +12,11 @@ import org.junit.jupiter.api.Test;
 final class FailureTableTest {
     @Test
     void theGuideListsEveryCode() throws IOException {
-        StringBuilder rows = new StringBuilder("| code | retried automatically | what to do |\n|---|---|---|\n");
+        StringBuilder rows =
+                new StringBuilder("| code | retried automatically | meaning | what to do |\n|---|---|---|---|\n");
         for (FailureCode code : FailureCode.values()) {
-            rows.append("| %s | %s | %s |%n".formatted(code, code.retryable() ? "yes" : "no", code.remedy()));
+            rows.append("| %s | %s | %s | %s |%n"
+                    .formatted(code, code.retryable() ? "yes" : "no", code.meaning(), code.remedy()));
         }
         Golden.checkPart(
                 Path.of("..", "docs", "reference", "failure-codes.md"),

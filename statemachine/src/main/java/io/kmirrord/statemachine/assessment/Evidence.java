@@ -120,7 +120,7 @@ public record Evidence(
         return narrowed;
     }
 
-    private static Optional<String> topicOf(Skipped item) {
+    static Optional<String> topicOf(Skipped item) {
         return switch (item.kind()) {
             case "topic" -> Optional.of(item.name());
             case "partition" -> Optional.of(item.name().replaceFirst("-[0-9]+$", ""));

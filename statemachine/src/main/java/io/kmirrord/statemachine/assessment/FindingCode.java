@@ -3,67 +3,134 @@ package io.kmirrord.statemachine.assessment;
 
 /** Conditions that rule out "healthy", most urgent first. The names are in JSON output and in metric labels. */
 public enum FindingCode {
-    SOURCE_UNREACHABLE(Health.CRITICAL, "to preview a failover, run `mirrorctl plan failover %s`"),
-    SWITCHOVER_UNFINISHED(Health.CRITICAL, "run `mirrorctl switchover %s` again, with the same options"),
+    SOURCE_UNREACHABLE(
+            Health.CRITICAL, "the source does not respond", "to preview a failover, run `mirrorctl plan failover %s`"),
+    SWITCHOVER_UNFINISHED(
+            Health.CRITICAL,
+            "the source keeps the topics read-only until the switchover is run again",
+            "run `mirrorctl switchover %s` again, with the same options"),
     RPO_EXCEEDED(
             Health.CRITICAL,
+            "the source rejects writes, because it has reached its RPO limit",
             "restore replication, or fail back if the mirror was failed over. Only if it was not, you can give up the limit: run `mirrorctl rpo release %s` on the destination or, if that cluster is lost, with --force on the source"),
     RPO_RELEASED(
             Health.CRITICAL,
+            "the source reopened automatically, so its RPO limit no longer holds",
             "restore replication, which enforces the limit again. If the mirror was failed over, both clusters accept writes: run `mirrorctl failback %s`"),
     RPO_ORPHANED(
             Health.CRITICAL,
+            "the source enforces an RPO limit that no destination confirms",
             "`mirrorctl list` on the source names the limit's destination. If that was rebuilt or is lost, and was not failed over, run `mirrorctl rpo release %s --force` on the source"),
-    PARTITION_FAILED(Health.CRITICAL, "run `mirrorctl describe %s --failed`"),
-    TOPIC_MISSING(Health.CRITICAL, "follow the advice of `mirrorctl describe %s` for each topic, or exclude it"),
-    REPLICA_DIFFERS(Health.CRITICAL, "run `mirrorctl verify %s`"),
+    PARTITION_FAILED(Health.CRITICAL, "replication has failed", "run `mirrorctl describe %s --failed`"),
+    TOPIC_MISSING(
+            Health.CRITICAL,
+            "the destination lacks the topic, or some of its partitions",
+            "follow the advice of `mirrorctl describe %s` for each topic, or exclude it"),
+    REPLICA_DIFFERS(
+            Health.CRITICAL,
+            "the last verification found a replica whose records differ from the source's",
+            "run `mirrorctl verify %s`"),
     DISK_LOW(
             Health.CRITICAL,
+            "a log directory has reached disk.floor.bytes, which stops replication into it",
             "free or add disk space, or reassign the replicas; replication then resumes automatically"),
-    UNDER_MIN_ISR(Health.CRITICAL, "start brokers until min.insync.replicas is met; do not lower it"),
+    UNDER_MIN_ISR(
+            Health.CRITICAL,
+            "fewer replicas are in sync than min.insync.replicas",
+            "start brokers until min.insync.replicas is met; do not lower it"),
     BRIDGE_NOT_LINKED(
             Health.CRITICAL,
+            "a broker without the storage bridge neither fences nor opens partitions",
             "stop the broker; its log names the cause, such as an unsupported Kafka version or another Java agent"),
     RPO_AT_RISK(
             Health.WARNING,
+            "the source has used half of its RPO limit",
             "restore replication before the source rejects writes; run `mirrorctl describe %s` on the destination"),
     RPO_NOT_IN_FORCE(
-            Health.WARNING, "run `mirrorctl rpo set %s` again, or `mirrorctl rpo release %s`, for these topics"),
+            Health.WARNING,
+            "the RPO limit is not in force, so it does not bound the loss",
+            "run `mirrorctl rpo set %s` again, or `mirrorctl rpo release %s`, for these topics"),
     UNVERIFIED(
             Health.WARNING,
+            "keys may have other values than on the source until a verification rules that out",
             "run `mirrorctl verify %s`; the daemons do so automatically once replication has caught up"),
-    DAEMON_DOWN(Health.WARNING, "start the daemon on the broker's host, or read its log"),
-    NOT_IN_DESIRED_STATE(Health.WARNING, "run `mirrorctl describe %s` for the reason"),
-    DRILL_RUNNING(Health.WARNING, "when the drill is over, run `mirrorctl end-drill %s`"),
-    PAUSED(Health.WARNING, "to continue replication, run `mirrorctl resume %s`"),
-    LAGGING(Health.WARNING, "run `mirrorctl lag %s` for the trend"),
+    DAEMON_DOWN(
+            Health.WARNING,
+            "a running broker has no working daemon",
+            "start the daemon on the broker's host, or read its log"),
+    NOT_IN_DESIRED_STATE(
+            Health.WARNING,
+            "a partition has not reached its desired state, or has no leader or daemon",
+            "run `mirrorctl describe %s` for the reason"),
+    DRILL_RUNNING(
+            Health.WARNING,
+            "the topic is open for a drill, and may have test records",
+            "when the drill is over, run `mirrorctl end-drill %s`"),
+    PAUSED(
+            Health.WARNING,
+            "replication was paused, so recent records may be missing",
+            "to continue replication, run `mirrorctl resume %s`"),
+    LAGGING(Health.WARNING, "replication has not caught up with the source", "run `mirrorctl lag %s` for the trend"),
     YIELDING(
             Health.WARNING,
+            "replication is slowed down by yielding to producers on the destination",
             "to catch up at full speed, at the cost of produce latency on the destination, set"
                     + " fetch.yields.to.clients=false in the daemons' files; no restart is needed"),
     NO_RECOVERY_POINT(
-            Health.WARNING, "run `mirrorctl plan failover %s --consistent` for the current reason and its remedies"),
+            Health.WARNING,
+            "no consistent recovery point has been found",
+            "run `mirrorctl plan failover %s --consistent` for the current reason and its remedies"),
     OLD_RECOVERY_POINT(
-            Health.WARNING, "run `mirrorctl plan failover %s --consistent` for the affected topics and the loss"),
-    WRITTEN_AT_SOURCE(Health.WARNING, "move the producers that still write to the source"),
-    DISCOVERY_STALE(Health.WARNING, "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),
-    SYNC_STALE(Health.WARNING, "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),
-    NOT_SYNCED(Health.WARNING, "follow the advice of `mirrorctl describe %s --all` for each item"),
-    LAG_UNKNOWN(Health.UNKNOWN, "retry in a few seconds; daemons of older releases do not report confirmations"),
-    MIN_ISR_UNKNOWN(Health.UNKNOWN, "use a principal with DESCRIBE and DESCRIBE_CONFIGS permission on the topics"),
-    SYNC_UNKNOWN(Health.UNKNOWN, "retry in a few seconds; daemons of older releases do not report their syncs");
+            Health.WARNING,
+            "the newest consistent recovery point is old, or will soon be lost",
+            "run `mirrorctl plan failover %s --consistent` for the affected topics and the loss"),
+    WRITTEN_AT_SOURCE(
+            Health.WARNING,
+            "the source has later records, which a failback counts and salvages",
+            "move the producers that still write to the source"),
+    DISCOVERY_STALE(
+            Health.WARNING,
+            "new topics and partitions of the source may not have been started",
+            "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),
+    SYNC_STALE(
+            Health.WARNING,
+            "recent changes of group offsets, configs or ACLs may not have been synced",
+            "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),
+    NOT_SYNCED(
+            Health.WARNING,
+            "a daemon reports a reason that this release does not know",
+            "follow the advice of `mirrorctl describe %s --all` for each item"),
+    LAG_UNKNOWN(
+            Health.UNKNOWN,
+            "the source has not confirmed its end offset recently",
+            "retry in a few seconds; daemons of older releases do not report confirmations"),
+    MIN_ISR_UNKNOWN(
+            Health.UNKNOWN,
+            "the ISR or min.insync.replicas could not be read",
+            "use a principal with DESCRIBE and DESCRIBE_CONFIGS permission on the topics"),
+    SYNC_UNKNOWN(
+            Health.UNKNOWN,
+            "no coordinator has reported a completed sync",
+            "retry in a few seconds; daemons of older releases do not report their syncs");
 
     private final Health severity;
+    private final String meaning;
     private final String remedy;
 
-    FindingCode(Health severity, String remedy) {
+    FindingCode(Health severity, String meaning, String remedy) {
         this.severity = severity;
+        this.meaning = meaning;
         this.remedy = remedy;
     }
 
     /** Returns the best health that a mirror with this finding can have; never {@link Health#HEALTHY}. */
     public Health severity() {
         return severity;
+    }
+
+    /** Returns what happened, as a clause. */
+    public String meaning() {
+        return meaning;
     }
 
     /** Returns what the operator of a mirror should do, as a clause. */

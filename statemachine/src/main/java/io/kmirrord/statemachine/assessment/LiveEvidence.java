@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.assessment;
 
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
@@ -14,7 +15,10 @@ import java.util.Set;
 public final class LiveEvidence {
 
     /** Reasons of discovery by which the destination does not have the mirror topic. */
-    private static final Set<String> ABSENT = Set.of("DELETED_AT_DESTINATION", "EXISTS_AT_DESTINATION", "NOT_CREATED");
+    private static final Set<String> ABSENT = Set.of(
+            RefusalCode.DELETED_AT_DESTINATION.name(),
+            RefusalCode.EXISTS_AT_DESTINATION.name(),
+            RefusalCode.NOT_CREATED.name());
 
     private LiveEvidence() {}
 

@@ -114,6 +114,6 @@ public final class MirrorReports {
                 .map(Skipped::text)
                 .distinct()
                 .collect(Collectors.joining("; "));
-        return recorded.isEmpty() ? finding.code().remedy(mirror) : recorded;
+        return recorded.isEmpty() ? Reasons.of(finding.code(), finding.reason()).remedyFor(mirror) : recorded;
     }
 }

@@ -15,7 +15,12 @@ public enum MoveRule {
             BLOCKS,
             REPORTED,
             "the destination has more partitions than the source, so keys map to other partitions"),
-    DAMAGED(REPORTED, BLOCKS, BLOCKS, REPORTED, "records on the destination may be missing or differ from the source"),
+    DAMAGED(
+            REPORTED,
+            BLOCKS,
+            BLOCKS,
+            REPORTED,
+            "replication does not restore records that the destination lost or changed"),
     UNVERIFIED(
             REPORTED,
             BLOCKS,
@@ -133,6 +138,20 @@ public enum MoveRule {
     /** Returns the reason for the effects, as a clause. */
     public String why() {
         return why;
+    }
+
+    /** Returns the group under which reports list the findings of this rule. */
+    public Consequence consequence() {
+        return switch (this) {
+            case MISSING -> Consequence.UNAVAILABLE;
+            case NOT_READY, NO_FENCE -> Consequence.NOT_READY;
+            case HELD -> Consequence.SOURCE_CLOSED;
+            case WIDER, DAMAGED, HARMFUL_CONFIG, DIVERGED, DRILL -> Consequence.DIFFERENT;
+            case FAILED, PAUSED, NO_SOURCE, TWO_WRITERS, LAG -> Consequence.BEHIND;
+            case UNVERIFIED, NOT_COMPARED, SYNC_FAILED, STALE -> Consequence.NOT_COMPARED;
+            case SURROUNDINGS -> Consequence.SURROUNDINGS;
+            case WEAKER, RPO, RECOVERY_POINT -> Consequence.WEAKER;
+        };
     }
 
     /** Returns whether routine events such as elections cause the finding, so that a planned move waits for its end. */

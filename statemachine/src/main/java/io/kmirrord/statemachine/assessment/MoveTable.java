@@ -2,10 +2,10 @@
 package io.kmirrord.statemachine.assessment;
 
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.survey.SourceSurvey;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -19,55 +19,13 @@ import java.util.stream.Stream;
  * without an entry. Pure.
  */
 public final class MoveTable {
-    /** The reason with which discovery reports a widened mirror topic. */
-    public static final String MORE_PARTITIONS = "MORE_PARTITIONS_AT_DESTINATION";
-
-    /** The rules of NOT_SYNCED by reason. Reasons are stored as text and can be of a later release, so any other one blocks. */
-    public static final Map<MoveRule, Set<String>> NOT_SYNCED = Map.of(
-            MoveRule.DAMAGED,
-            Set.of("BEGINNING_LOST", SkipReasons.HISTORY_DELETED, "RECORDS_REMOVED"),
-            MoveRule.HARMFUL_CONFIG,
-            Set.of("BREAKS_CLIENTS", "RETAINS_LESS"),
-            MoveRule.MISSING,
-            Set.of(SourceSurvey.SOURCE_TOPIC_RECREATED),
-            MoveRule.SYNC_FAILED,
-            Set.of("ROUND_FAILED"),
-            MoveRule.WEAKER,
-            Set.of("FEWER_REPLICAS", "PROFILE_UNUSABLE"),
-            // Promote and switchover compare the group offsets of their own partitions, and reject those that are left
-            // behind.
-            MoveRule.SURROUNDINGS,
-            Set.of(
-                    "ACLS_VANISHED",
-                    "CONNECT_ON_BOTH",
-                    "DELETED_ON_SOURCE",
-                    "DELETION_UNCONFIRMED",
-                    "DESTINATION_UNAUTHORIZED",
-                    "GROUP_CONFIGS_VANISHED",
-                    "INHERITED_LESS",
-                    "INTERNAL_TOPIC",
-                    "INVALID_VALUE",
-                    "LOG_UNREADABLE",
-                    "NO_TOPIC",
-                    "OFFSETS_VANISHED",
-                    "OTHER_KIND",
-                    "REFUSED",
-                    "REMOTE_STORAGE",
-                    "SOURCE_LOG_UNREADABLE",
-                    "SOURCE_UNAUTHORIZED",
-                    "STREAMS_TOPICS_MISSING",
-                    "STREAMS_TOPICS_PREFIXED",
-                    "UNREADABLE",
-                    "USERS_MISSING",
-                    "USERS_UNREADABLE"));
-
     /** The reasons of TOPIC_MISSING that do not end the replication of a topic. */
     private static final Map<String, MoveRule> REPLICATED = Map.of(
-            MORE_PARTITIONS,
+            RefusalCode.MORE_PARTITIONS_AT_DESTINATION.name(),
             MoveRule.WIDER,
-            "DESTINATION_UNAUTHORIZED",
+            RefusalCode.DESTINATION_UNAUTHORIZED.name(),
             MoveRule.NOT_COMPARED,
-            "DESTINATION_UNREADABLE",
+            RefusalCode.DESTINATION_UNREADABLE.name(),
             MoveRule.NOT_COMPARED);
 
     /** A finding and its rule. The reason of PARTITION_FAILED is the failure code. Immutable. */
@@ -81,6 +39,27 @@ public final class MoveTable {
             boolean byReason =
                     Set.of(FindingCode.PARTITION_FAILED, FindingCode.NOT_SYNCED).contains(finding.code());
             return byReason ? finding.reason() : finding.code().name();
+        }
+
+        public Health severity() {
+            return finding.code().severity();
+        }
+
+        /** Returns the group under which reports list it. */
+        public Consequence consequence() {
+            return finding.code() == FindingCode.RPO_EXCEEDED ? Consequence.SOURCE_CLOSED : rule.consequence();
+        }
+
+        /** Returns what happened, as a clause without names or figures. */
+        public String meaning() {
+            return rule == MoveRule.WIDER
+                    ? FailureCode.SOURCE_PARTITION_MISSING.meaning()
+                    : Reasons.of(finding.code(), finding.reason()).meaning();
+        }
+
+        /** Returns what to do on a standby, as a clause. {@link MirrorReports#remedy} also knows recorded command lines. */
+        public String remedy(String mirror) {
+            return Reasons.of(finding.code(), finding.reason()).remedyFor(mirror);
         }
     }
 
@@ -174,11 +153,17 @@ public final class MoveTable {
         // topics.
         boolean unsynced =
                 move == Move.FAILBACK && evidence.partitions().stream().noneMatch(PartitionEvidence::isActive);
+        return entries(evidence).stream()
+                .filter(entry -> !(unsynced && entry.rule() == MoveRule.SYNC_FAILED))
+                .toList();
+    }
+
+    /** Returns the findings of the whole assessment, in order, with the failed partitions split by their code. */
+    public static List<Entry> entries(Evidence evidence) {
         return Assessment.of(evidence, 0).findings().stream()
                 .flatMap(finding -> finding.code() == FindingCode.PARTITION_FAILED
                         ? failures(evidence)
                         : Stream.of(new Entry(finding, rule(finding, evidence))))
-                .filter(entry -> !(unsynced && entry.rule() == MoveRule.SYNC_FAILED))
                 .toList();
     }
 
@@ -193,12 +178,7 @@ public final class MoveTable {
                     .collect(Collectors.toSet());
             return replicated.containsAll(finding.scope()) ? ifReplicated : MoveRule.MISSING;
         }
-        return NOT_SYNCED.entrySet().stream()
-                .filter(rule -> finding.code() == FindingCode.NOT_SYNCED
-                        && rule.getValue().contains(finding.reason()))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(of(finding.code()));
+        return Reasons.of(finding.code(), finding.reason()).rule();
     }
 
     private static Stream<Entry> failures(Evidence evidence) {

@@ -24,47 +24,10 @@ public final class SkipReasons {
     /** The reasons of the items that count the records that only the source has. */
     public static final Set<String> SOURCE_ONLY = Set.of(OLDER_ON_SOURCE, HISTORY_DELETED);
 
-    /**
-     * Intended behaviour, and conditions that another finding covers. The exceptions are listed instead of the problems,
-     * so that a new reason is never ignored.
-     */
-    private static final Set<String> NOTES = Set.of(
-            // Groups.
-            "AHEAD_OF_COPY",
-            "GROUP_ACTIVE",
-            "LOCAL_AHEAD",
-            "LOG_MOVED",
-            "NOT_MIRRORING",
-            // Configs.
-            "LARGE_BATCHES",
-            "NO_LEADER",
-            "OTHER_MIRROR",
-            "OWN_RETENTION",
-            "SHRINK_DELAYED",
-            "SHRINK_KEPT",
-            "SOURCE_UNCLEAN_ELECTION",
-            "UNSUPPORTED_KEY",
-            // Logs.
-            OLDER_ON_SOURCE,
-            // Topics.
-            LOCAL_TOPIC,
-            // ACLs.
-            "ADDRESS_RANGE",
-            "DENY_DAEMONS",
-            "DENY_EVERYONE",
-            "INTERNAL_TOPIC",
-            "LIMITED_AT_SOURCE",
-            "NOT_ALLOWED",
-            "NO_AUTHORIZER",
-            "PRINCIPAL_UNKNOWN",
-            "RESOURCE_NEVER_SYNCED",
-            "UNSUPPORTED",
-            "WITHOUT_EFFECT");
-
     private SkipReasons() {}
 
     /** Returns whether items that are skipped for a reason need the operator's attention. */
     public static boolean isProblem(String reason) {
-        return !NOTES.contains(reason);
+        return SyncReason.isProblem(reason);
     }
 }

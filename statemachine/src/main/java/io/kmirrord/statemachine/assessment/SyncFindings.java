@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +20,6 @@ final class SyncFindings {
     private static final long ALLOWANCE_MS = 30_000;
 
     private static final int INTERVALS = 3;
-
-    /** Discovery skips these although the source is not known to have a topic that should be replicated. */
-    private static final Set<String> NO_SUCH_TOPIC = Set.of("NO_TOPIC", "INTERNAL_TOPIC");
 
     private record Key(FindingCode code, String reason) {}
 
@@ -68,7 +64,7 @@ final class SyncFindings {
                             .filter(one -> one.reason().equals(reason))
                             .toList();
                     FindingCode code = code(subject, reason, named);
-                    if (code != null && count > 0 && !(outage && SkipReasons.OUTAGE.contains(reason))) {
+                    if (code != null && count > 0 && !(outage && SyncReason.OUTAGE.contains(reason))) {
                         List<String> names = named.stream().map(Skipped::name).toList();
                         findings.merge(
                                 new Key(code, reason), new Finding(code, reason, count, names, -1), SyncFindings::both);
@@ -85,12 +81,12 @@ final class SyncFindings {
             if (named.stream().anyMatch(one -> one.kind().equals("mirror"))) {
                 return FindingCode.DISCOVERY_STALE;
             }
-            return NO_SUCH_TOPIC.contains(reason) ? FindingCode.NOT_SYNCED : FindingCode.TOPIC_MISSING;
+            return Reasons.ofSkippedTopic(reason);
         }
         if (reason.equals(FindingCode.WRITTEN_AT_SOURCE.name())) {
             return FindingCode.WRITTEN_AT_SOURCE;
         }
-        return SkipReasons.isProblem(reason) ? FindingCode.NOT_SYNCED : null;
+        return SyncReason.isProblem(reason) ? FindingCode.NOT_SYNCED : null;
     }
 
     private static Finding both(Finding one, Finding two) {

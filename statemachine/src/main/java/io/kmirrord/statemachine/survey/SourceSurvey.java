@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.survey;
 
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.Collections;
 import java.util.List;
@@ -21,13 +22,13 @@ public record SourceSurvey(Map<String, Topic> topics, long atMs) implements Surv
     public static final long UNKNOWN = -1;
 
     /** Reason of a matching topic that is not started automatically. */
-    public static final String NOT_STARTED = "NOT_STARTED";
+    public static final String NOT_STARTED = RefusalCode.NOT_STARTED.name();
 
     /** Reason of a matching topic that discovery has not handled yet. */
     public static final String DISCOVERY_PENDING = "DISCOVERY_PENDING";
 
     /** Reason of a mirror topic whose name now belongs to another topic on the source. */
-    public static final String SOURCE_TOPIC_RECREATED = "SOURCE_TOPIC_RECREATED";
+    public static final String SOURCE_TOPIC_RECREATED = RefusalCode.SOURCE_TOPIC_RECREATED.name();
 
     public SourceSurvey {
         topics = Collections.unmodifiableMap(new TreeMap<>(topics));

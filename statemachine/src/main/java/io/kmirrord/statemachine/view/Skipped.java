@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind such as {@code group}
  * @param name of it
  * @param reason one word
- * @param text for operators: what is wrong, what to do
+ * @param text for operators: what is wrong and, after a semicolon or a full stop, what to do
  * @param offsets that the source has of a topic which the destination lacks; null for other items, and if unknown
  */
 public record Skipped(
@@ -27,5 +27,13 @@ public record Skipped(
     public Skipped {
         name = Printable.line(name);
         text = Printable.line(text);
+    }
+
+    /** Returns the text without its advice and without a leading name. Only for display: decisions use {@link #reason}. */
+    public String fact() {
+        String subject = kind + " '" + name + "'";
+        String predicate =
+                text.startsWith(subject) ? text.substring(subject.length()).replaceFirst("^:? ", "") : text;
+        return predicate.split("[;.] ", 2)[0];
     }
 }

@@ -14,7 +14,6 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Loss;
-import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.assessment.Quantity;
 import io.kmirrord.statemachine.assessment.SourceEnd;
 import io.kmirrord.statemachine.settings.Plural;
@@ -150,7 +149,9 @@ record RecordsLeft(
         }
         // A widened topic has all records of the source. It is a finding, which the operator can accept.
         if (desired == null
-                || (topic.skipped() != null && !topic.skipped().reason().equals(MoveTable.MORE_PARTITIONS))) {
+                || (topic.skipped() != null
+                        && !RefusalCode.MORE_PARTITIONS_AT_DESTINATION.is(
+                                topic.skipped().reason()))) {
             return List.of(skipped(topic, Objects.requireNonNull(topic.skipped()), desired == null));
         }
         boolean stopped = desired.state() == Desired.STOPPED;

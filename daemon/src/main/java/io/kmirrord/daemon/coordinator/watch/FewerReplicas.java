@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.topics.ReplicationFactors;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.Skipped;
@@ -81,7 +82,7 @@ public record FewerReplicas(MirrorCalls calls) implements PeriodicCheck.Work<Few
         return new Skipped(
                 "topic",
                 topic,
-                "FEWER_REPLICAS",
+                SyncReason.FEWER_REPLICAS.name(),
                 "has " + Plural.of(replicas, "replica") + " on the destination and " + onSource
                         + " on the source: add replicas with kafka-reassign-partitions.sh, and run " + setting
                         + possible

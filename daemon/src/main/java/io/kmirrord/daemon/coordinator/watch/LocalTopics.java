@@ -6,7 +6,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -76,7 +76,7 @@ public record LocalTopics(MirrorCalls calls) implements PeriodicCheck.Work<Optio
         return new Skipped(
                 "topic",
                 topic,
-                SkipReasons.LOCAL_TOPIC,
+                SyncReason.LOCAL_TOPIC.name(),
                 "matches the mirror, but is the destination's own topic; a reverse mirror excludes it");
     }
 }

@@ -13,6 +13,7 @@ import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.daemon.sync.groups.RetainedRecords;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -103,7 +104,10 @@ public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Ma
             long first = Math.max(oldest, chosen.getOrDefault(partition, 0L));
             if (first < start) {
                 lost.add(new Skipped(
-                        "partition", partition.toString(), "BEGINNING_LOST", text(partition, first, start)));
+                        "partition",
+                        partition.toString(),
+                        SyncReason.BEGINNING_LOST.name(),
+                        text(partition, first, start)));
             }
         });
         lost.sort(Comparator.comparing(Skipped::name));

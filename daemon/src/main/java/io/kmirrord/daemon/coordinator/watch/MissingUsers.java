@@ -8,6 +8,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.ExcludedUsers;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.Skipped;
@@ -89,7 +90,7 @@ public final class MissingUsers implements PeriodicCheck.Work<Optional<ExcludedU
                         new Skipped(
                                 "user",
                                 user,
-                                "USERS_MISSING",
+                                SyncReason.USERS_MISSING.name(),
                                 "has no " + String.join(" or ", missing)
                                         + " credentials on the destination, which its clients need after a failover. Create them with"
                                         + " `kafka-configs.sh --alter --entity-type users`, or add the user to the mirror's users.exclude"));

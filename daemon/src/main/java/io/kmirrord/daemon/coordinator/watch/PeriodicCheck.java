@@ -6,7 +6,7 @@ import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -78,9 +78,8 @@ public final class PeriodicCheck<F> {
     }
 
     private void report(Map<RecordKey.SyncReport, RecordValue.SyncReport> before, List<Skipped> found) {
-        List<Skipped> problems = found.stream()
-                .filter(one -> SkipReasons.isProblem(one.reason()))
-                .toList();
+        List<Skipped> problems =
+                found.stream().filter(one -> SyncReason.isProblem(one.reason())).toList();
         problems.stream()
                 .filter(one -> !logged.contains(one.name()))
                 .forEach(one -> LOG.error("mirror {}: {} {}", calls.mirror(), one.name(), one.text()));

@@ -7,7 +7,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.LogStarts;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.ConfigDrift;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,7 +49,7 @@ public final class RepairedTopics {
         });
         new SourceOnlyRecords(calls)
                 .find(LostBeginnings.later(atRepair(here, declared), there, mirroring)).stream()
-                        .filter(item -> SkipReasons.isProblem(item.reason()))
+                        .filter(item -> SyncReason.isProblem(item.reason()))
                         .forEach(item -> complete.remove(item.name()));
         return complete;
     }

@@ -11,7 +11,7 @@ import io.kmirrord.daemon.sync.configs.RetentionConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.daemon.sync.groups.RetainedRecords;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.HashMap;
@@ -95,7 +95,7 @@ record SourceOnlyRecords(MirrorCalls calls) {
                 ? new Skipped(
                         "topic",
                         topic,
-                        SkipReasons.HISTORY_DELETED,
+                        SyncReason.HISTORY_DELETED.name(),
                         count
                                 + ": an undeclared retention on the destination deleted them. To keep them, raise the retention (see"
                                 + " `mirrorctl diff " + calls.mirror()
@@ -105,7 +105,7 @@ record SourceOnlyRecords(MirrorCalls calls) {
                 : new Skipped(
                         "topic",
                         topic,
-                        SkipReasons.OLDER_ON_SOURCE,
+                        SyncReason.OLDER_ON_SOURCE.name(),
                         count + ", below the destination's log start offset");
     }
 }

@@ -17,7 +17,8 @@ import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
@@ -143,7 +144,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
                 .map(topic -> new Skipped(
                         "topic",
                         topic.topic(),
-                        SourceSurvey.SOURCE_TOPIC_RECREATED,
+                        SyncReason.SOURCE_TOPIC_RECREATED.name(),
                         TopicIdentity.recreated(topic).text()))
                 .toList();
     }
@@ -160,7 +161,8 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
                 .filter(entry -> !mirrored.contains(entry.getKey()))
                 .filter(entry -> !isTakenBack(
                         facts, entry.getKey(), entry.getValue().iterator().next()))
-                .map(entry -> new Skipped("topic", entry.getKey(), "WRITTEN_AT_SOURCE", text(entry.getValue())))
+                .map(entry -> new Skipped(
+                        "topic", entry.getKey(), FindingCode.WRITTEN_AT_SOURCE.name(), text(entry.getValue())))
                 .toList();
     }
 

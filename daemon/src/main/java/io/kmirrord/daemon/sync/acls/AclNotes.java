@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.sync.acls;
 
 import io.kmirrord.daemon.source.profile.SourcePolicy;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.Skipped;
 import org.apache.kafka.common.acl.AclBinding;
@@ -12,7 +13,7 @@ final class AclNotes {
 
     private AclNotes() {}
 
-    static Skipped blocked(AclBinding acl, AclReason reason) {
+    static Skipped blocked(AclBinding acl, SyncReason reason) {
         String text = switch (reason) {
             case RESOURCE_NEVER_SYNCED ->
                 "is a permission on the cluster, users or tokens, which each cluster manages separately";
@@ -37,13 +38,13 @@ final class AclNotes {
     }
 
     static Skipped vanished(AclBinding acl, String kept) {
-        return acl(acl, AclReason.ACLS_VANISHED, "vanished on the source with most other ACLs: " + kept);
+        return acl(acl, SyncReason.ACLS_VANISHED, "vanished on the source with most other ACLs: " + kept);
     }
 
     static Skipped notAllowed(AclBinding acl, SourcePolicy policy) {
         return acl(
                 acl,
-                AclReason.NOT_ALLOWED,
+                SyncReason.NOT_ALLOWED,
                 "is not within acls.allowed in " + policy.where()
                         + ", so it is neither added nor removed on the destination: add it to acls.allowed on every"
                         + " node's host, or exclude it with acls.exclude");
@@ -52,7 +53,7 @@ final class AclNotes {
     static Skipped limited(AclBinding allow, AclBinding deny) {
         return acl(
                 allow,
-                AclReason.LIMITED_AT_SOURCE,
+                SyncReason.LIMITED_AT_SOURCE,
                 "would grant more on the destination than on the source, where it is restricted by '"
                         + AclTexts.of(deny)
                         + "', which is not synced; it is not added, and is kept if it already exists: add the required"
@@ -61,13 +62,15 @@ final class AclNotes {
 
     static Skipped refused(AclBinding acl, boolean added, String text) {
         return acl(
-                acl, AclReason.REFUSED, (added ? "was not added" : "was not removed") + " on the destination: " + text);
+                acl,
+                SyncReason.REFUSED,
+                (added ? "was not added" : "was not removed") + " on the destination: " + text);
     }
 
     /** @param waiting how many changes that give rights */
     static Skipped waits(int waiting) {
         return all(
-                AclReason.REFUSED,
+                SyncReason.REFUSED,
                 Plural.of(waiting, "change that grants permissions is", "changes that grant permissions are")
                         + " postponed until the changes that revoke permissions succeed; see the other ACL entries");
     }
@@ -76,14 +79,14 @@ final class AclNotes {
         return new Skipped(
                 "principal",
                 principal,
-                AclReason.PRINCIPAL_UNKNOWN.name(),
+                SyncReason.PRINCIPAL_UNKNOWN.name(),
                 "has synced ACLs but no SCRAM credential on the destination, so it cannot authenticate; create"
                         + " one with kafka-configs --alter --add-config 'SCRAM-SHA-512=[password=...]' --entity-type users");
     }
 
     static Skipped usersUnreadable(boolean atSource, String text) {
         return all(
-                AclReason.USERS_UNREADABLE,
+                SyncReason.USERS_UNREADABLE,
                 (atSource ? "the source's users" : "the destination's users") + " cannot be read: " + text
                         + "; grant DESCRIBE" + " on the cluster to " + principal(atSource)
                         + ", or unknown principals are not reported");
@@ -95,21 +98,21 @@ final class AclNotes {
         return switch (refusal.kind()) {
             case NO_AUTHORIZER ->
                 all(
-                        AclReason.NO_AUTHORIZER,
+                        SyncReason.NO_AUTHORIZER,
                         side + " has no authorizer, so no ACLs are added or removed; set authorizer.class.name on that"
                                 + " cluster, or set acls.sync.enabled=false");
             case DENIED ->
                 all(
-                        atSource ? AclReason.SOURCE_UNAUTHORIZED : AclReason.DESTINATION_UNAUTHORIZED,
+                        atSource ? SyncReason.SOURCE_UNAUTHORIZED : SyncReason.DESTINATION_UNAUTHORIZED,
                         "the ACLs of " + side + " cannot be read: " + refusal.text()
                                 + "; grant DESCRIBE on the cluster to " + principal(atSource));
-            default -> all(AclReason.UNSUPPORTED, "the ACLs of " + side + " cannot be read: " + refusal.text());
+            default -> all(SyncReason.UNSUPPORTED, "the ACLs of " + side + " cannot be read: " + refusal.text());
         };
     }
 
     static Skipped notAlterable(String text) {
         return all(
-                AclReason.DESTINATION_UNAUTHORIZED,
+                SyncReason.DESTINATION_UNAUTHORIZED,
                 "ACLs cannot be changed on the destination: " + text + "; grant ALTER on the cluster to "
                         + principal(false));
     }
@@ -118,11 +121,11 @@ final class AclNotes {
         return atSource ? "the mirror's principal on the source" : "the daemons' principal";
     }
 
-    private static Skipped acl(AclBinding acl, AclReason reason, String text) {
+    private static Skipped acl(AclBinding acl, SyncReason reason, String text) {
         return new Skipped("acl", AclTexts.of(acl), reason.name(), text);
     }
 
-    private static Skipped all(AclReason reason, String text) {
+    private static Skipped all(SyncReason reason, String text) {
         return new Skipped("acls", ALL, reason.name(), text);
     }
 }

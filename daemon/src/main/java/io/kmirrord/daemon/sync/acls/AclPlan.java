@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -55,12 +56,12 @@ public record AclPlan(
         Set<AclBinding> missing = new HashSet<>();
         for (AclBinding acl : AclTexts.sorted(situation.source())) {
             if (situation.scope().means(acl)) {
-                AclReason blocked = ExcludedAcls.of(acl, situation, daemons).orElse(null);
+                SyncReason blocked = ExcludedAcls.of(acl, situation, daemons).orElse(null);
                 if (blocked == null) {
                     wanted.add(acl);
                 } else {
                     skipped.add(
-                            blocked == AclReason.NOT_ALLOWED
+                            blocked == SyncReason.NOT_ALLOWED
                                     ? AclNotes.notAllowed(acl, situation.policy())
                                     : AclNotes.blocked(acl, blocked));
                     if (!holdsHere(acl, blocked, situation)) {
@@ -105,9 +106,9 @@ public record AclPlan(
     }
 
     /** Returns whether skipping an ACL is harmless: it has no effect at the source, or an operator added it here. */
-    private static boolean holdsHere(AclBinding acl, AclReason blocked, AclSituation situation) {
-        return blocked == AclReason.WITHOUT_EFFECT
-                || (blocked != AclReason.ADDRESS_RANGE
+    private static boolean holdsHere(AclBinding acl, SyncReason blocked, AclSituation situation) {
+        return blocked == SyncReason.WITHOUT_EFFECT
+                || (blocked != SyncReason.ADDRESS_RANGE
                         && situation.here().contains(acl)
                         && !situation.memory().own().contains(acl));
     }

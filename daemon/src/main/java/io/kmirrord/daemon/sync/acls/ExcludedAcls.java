@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.Optional;
@@ -24,30 +25,30 @@ final class ExcludedAcls {
      *
      * @param daemons what the daemons need here, and who may be one
      */
-    static Optional<AclReason> of(AclBinding acl, AclSituation situation, DaemonRights daemons) {
+    static Optional<SyncReason> of(AclBinding acl, AclSituation situation, DaemonRights daemons) {
         // What is not printable is read back from the records otherwise than it was written.
         if (acl.isUnknown() || !Printable.line(acl.toString()).equals(acl.toString())) {
-            return Optional.of(AclReason.UNSUPPORTED);
+            return Optional.of(SyncReason.UNSUPPORTED);
         }
         if (!SYNCED.contains(acl.pattern().resourceType())) {
-            return Optional.of(AclReason.RESOURCE_NEVER_SYNCED);
+            return Optional.of(SyncReason.RESOURCE_NEVER_SYNCED);
         }
         if (!situation.policy().allows(acl)) {
-            return Optional.of(AclReason.NOT_ALLOWED);
+            return Optional.of(SyncReason.NOT_ALLOWED);
         }
         if (acl.pattern().resourceType() == ResourceType.TOPIC && isInternal(acl, daemons)) {
-            return Optional.of(AclReason.INTERNAL_TOPIC);
+            return Optional.of(SyncReason.INTERNAL_TOPIC);
         }
         if (isDenyForEveryone(acl)) {
-            return Optional.of(AclReason.DENY_EVERYONE);
+            return Optional.of(SyncReason.DENY_EVERYONE);
         }
         if (daemons.areTakenBy(acl)) {
-            return Optional.of(AclReason.DENY_DAEMONS);
+            return Optional.of(SyncReason.DENY_DAEMONS);
         }
         if (!AclOverlap.isForRange(acl) || (situation.rangesThere() && situation.rangesHere())) {
             return Optional.empty();
         }
-        return Optional.of(situation.rangesThere() ? AclReason.ADDRESS_RANGE : AclReason.WITHOUT_EFFECT);
+        return Optional.of(situation.rangesThere() ? SyncReason.ADDRESS_RANGE : SyncReason.WITHOUT_EFFECT);
     }
 
     /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statemachine.view.ConfigDrift;
@@ -89,7 +90,7 @@ record ConfigAdoption(RecordValue.@Nullable ConfigSync previous, boolean mirrorF
     private static Stream<ExpectedConfigs.Harm> shortfalls(
             TopicConfigs source, TopicConfigs here, ConfigSettings settings) {
         return ExpectedConfigs.of(source, here, settings, ConfigOrigins.NONE).harms(here).stream()
-                .filter(harm -> !harm.key().equals(ConfigValues.CLEANUP) || harm.reason() == ConfigReason.RETAINS_LESS);
+                .filter(harm -> !harm.key().equals(ConfigValues.CLEANUP) || harm.reason() == SyncReason.RETAINS_LESS);
     }
 
     /** Returns the keys that were set or removed on the active cluster after the failover, and in which this topic falls short. */

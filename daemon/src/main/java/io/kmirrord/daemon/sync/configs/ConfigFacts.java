@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -96,7 +97,7 @@ record ConfigFacts(
     Set<String> reportedDefaults() {
         return reports.values().stream()
                 .flatMap(report -> report.skipped().stream())
-                .filter(item -> item.reason().equals(ConfigReason.INHERITED_LESS.name()))
+                .filter(item -> item.reason().equals(SyncReason.INHERITED_LESS.name()))
                 .map(Skipped::name)
                 .collect(Collectors.toSet());
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -13,21 +14,21 @@ final class ConfigNotes {
         return key(
                 topic,
                 key,
-                ConfigReason.SHRINK_DELAYED,
+                SyncReason.SHRINK_DELAYED,
                 lessKept(there, here) + "; will be applied at " + Instant.ofEpochMilli(dueMs)
                         + " unless the source reverts it; on.source.shrink=apply applies it immediately, and"
                         + " on.source.shrink=keep never does");
     }
 
     static Skipped kept(String topic, String key, @Nullable String there, @Nullable String here) {
-        return key(topic, key, ConfigReason.SHRINK_KEPT, lessKept(there, here) + "; on.source.shrink=keep");
+        return key(topic, key, SyncReason.SHRINK_KEPT, lessKept(there, here) + "; on.source.shrink=keep");
     }
 
     static Skipped largeBatches(String topic, String key, @Nullable String there, String here) {
         return key(
                 topic,
                 key,
-                ConfigReason.LARGE_BATCHES,
+                SyncReason.LARGE_BATCHES,
                 (there == null ? "is not set" : "is " + there) + " on the source, " + here
                         + " on the destination: the topic contains batches that need larger segments. No action is needed");
     }
@@ -41,7 +42,7 @@ final class ConfigNotes {
         return new Skipped(
                 "config",
                 config.key(),
-                ConfigReason.INHERITED_LESS.name(),
+                SyncReason.INHERITED_LESS.name(),
                 "defaults to " + config.there() + " on the source and " + config.here() + " on the destination: "
                         + config.consequence() + ". Topics that use the default: " + config.names() + "; "
                         + config.whatToDo());
@@ -50,7 +51,7 @@ final class ConfigNotes {
     static Skipped ownRetention(String topic) {
         return topic(
                 topic,
-                ConfigReason.OWN_RETENTION,
+                SyncReason.OWN_RETENTION,
                 "retains more than on the source, so only its own retention deletes records on this former source; to"
                         + " delete everything that the source has deleted, set on.source.shrink=apply");
     }
@@ -59,7 +60,7 @@ final class ConfigNotes {
         return key(
                 topic,
                 key,
-                ConfigReason.UNSUPPORTED_KEY,
+                SyncReason.UNSUPPORTED_KEY,
                 "is " + value
                         + " on the source, but the destination's Kafka version does not support this config: add it to"
                         + " topic.properties.exclude, or upgrade the brokers");
@@ -69,7 +70,7 @@ final class ConfigNotes {
         return key(
                 topic,
                 key,
-                ConfigReason.INVALID_VALUE,
+                SyncReason.INVALID_VALUE,
                 (value == null ? "cannot be removed" : "cannot be set to " + value) + " on the destination: " + text
                         + "; set topic.config." + key
                         + " to a value that the destination accepts, or add the key to topic.properties.exclude");
@@ -78,7 +79,7 @@ final class ConfigNotes {
     static Skipped uncleanElection(String topic, boolean supported) {
         return topic(
                 topic,
-                ConfigReason.SOURCE_UNCLEAN_ELECTION,
+                SyncReason.SOURCE_UNCLEAN_ELECTION,
                 "the source may elect a leader that lacks records (unclean.leader.election.enable=true), so"
                         + " records that were already replicated can be lost or replaced on the source. This config is"
                         + " not synced; "
@@ -92,7 +93,7 @@ final class ConfigNotes {
     static Skipped elsewhere(String topic, String mirror) {
         return topic(
                 topic,
-                ConfigReason.OTHER_MIRROR,
+                SyncReason.OTHER_MIRROR,
                 "its configs are not synced by this mirror: the topic was later added to mirror '" + mirror
                         + "', which syncs them; stop the topic in one of the two mirrors");
     }
@@ -100,7 +101,7 @@ final class ConfigNotes {
     static Skipped remoteStorage(String topic) {
         return topic(
                 topic,
-                ConfigReason.REMOTE_STORAGE,
+                SyncReason.REMOTE_STORAGE,
                 "the topic has remote.storage.enable=true on the destination, and some daemon or storage bridge is too"
                         + " old for that: its partitions become FAILED. Upgrade all nodes, or stop the topic");
     }
@@ -109,7 +110,7 @@ final class ConfigNotes {
         boolean denied = refusal.kind() == ConfigRefusal.Kind.DENIED;
         return topic(
                 topic,
-                denied ? ConfigReason.SOURCE_UNAUTHORIZED : ConfigReason.UNREADABLE,
+                denied ? SyncReason.SOURCE_UNAUTHORIZED : SyncReason.UNREADABLE,
                 "its configs cannot be read on the source: " + refusal.text()
                         + (denied ? "; grant DESCRIBE_CONFIGS on the source topic to the mirror's principal" : ""));
     }
@@ -118,7 +119,7 @@ final class ConfigNotes {
         boolean denied = refusal.kind() == ConfigRefusal.Kind.DENIED;
         return topic(
                 topic,
-                denied ? ConfigReason.DESTINATION_UNAUTHORIZED : ConfigReason.UNREADABLE,
+                denied ? SyncReason.DESTINATION_UNAUTHORIZED : SyncReason.UNREADABLE,
                 "its configs cannot be read on the destination: " + refusal.text()
                         + (denied ? "; grant DESCRIBE_CONFIGS on the topic to the daemons' principal" : ""));
     }
@@ -126,20 +127,20 @@ final class ConfigNotes {
     static Skipped notAlterable(String topic, String text) {
         return topic(
                 topic,
-                ConfigReason.DESTINATION_UNAUTHORIZED,
+                SyncReason.DESTINATION_UNAUTHORIZED,
                 "its configs cannot be changed on the destination: " + text
                         + "; grant ALTER_CONFIGS on the topic to the daemons' principal");
     }
 
     static Skipped notNow(String topic, String text) {
-        return topic(topic, ConfigReason.NO_LEADER, text);
+        return topic(topic, SyncReason.NO_LEADER, text);
     }
 
-    private static Skipped key(String topic, String key, ConfigReason reason, String text) {
+    private static Skipped key(String topic, String key, SyncReason reason, String text) {
         return new Skipped("config", topic + " " + key, reason.name(), text);
     }
 
-    private static Skipped topic(String topic, ConfigReason reason, String text) {
+    private static Skipped topic(String topic, SyncReason reason, String text) {
         return new Skipped("topic", topic, reason.name(), text);
     }
 }

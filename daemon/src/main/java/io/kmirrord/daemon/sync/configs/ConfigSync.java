@@ -8,6 +8,7 @@ import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.TieredSupport;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.FormerMirror;
@@ -105,7 +106,7 @@ public final class ConfigSync {
         Predicate<ConfigDrift.Removal> repaired =
                 one -> !one.compacts() && one.endedMs() > 0 && one.endedMs() <= checked.atMs();
         Set<String> suspects = checked.items().stream()
-                .filter(item -> item.reason().equals(ConfigReason.RECORDS_REMOVED.name()))
+                .filter(item -> item.reason().equals(SyncReason.RECORDS_REMOVED.name()))
                 .map(Skipped::name)
                 .collect(Collectors.toSet());
         if (suspects.isEmpty()) {

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.sync.configs;
 
 import io.kmirrord.daemon.sync.configs.ExpectedConfigs.Harm;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.ConfigDrift.Removal;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -14,7 +15,7 @@ record DriftNotes(String mirror, String topic) {
     /** Returns at most one item for each reason. */
     List<Skipped> of(List<Harm> harms, List<Removal> removals, RecordValue.ConfigSync memory) {
         List<Skipped> items = new ArrayList<>();
-        for (ConfigReason reason : List.of(ConfigReason.RETAINS_LESS, ConfigReason.BREAKS_CLIENTS)) {
+        for (SyncReason reason : List.of(SyncReason.RETAINS_LESS, SyncReason.BREAKS_CLIENTS)) {
             String text = harms.stream()
                     .filter(harm -> harm.reason() == reason)
                     .map(harm -> text(harm, memory))
@@ -28,7 +29,7 @@ record DriftNotes(String mirror, String topic) {
                 .filter(one -> one.compacts() || one.endedMs() > 0)
                 .toList();
         if (!shown.isEmpty()) {
-            items.add(new Skipped("topic", topic, ConfigReason.RECORDS_REMOVED.name(), text(shown)));
+            items.add(new Skipped("topic", topic, SyncReason.RECORDS_REMOVED.name(), text(shown)));
         }
         return items;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -44,8 +45,8 @@ public record ExpectedConfigs(Map<String, String> values) {
     /** A config in effect on the destination that costs records or breaks clients. */
     public record Harm(String key, String value, String expected, Effect effect) {
         /** Returns the reason under which it is reported. */
-        public ConfigReason reason() {
-            return effect == Effect.BREAKS_CLIENTS ? ConfigReason.BREAKS_CLIENTS : ConfigReason.RETAINS_LESS;
+        public SyncReason reason() {
+            return effect == Effect.BREAKS_CLIENTS ? SyncReason.BREAKS_CLIENTS : SyncReason.RETAINS_LESS;
         }
     }
 

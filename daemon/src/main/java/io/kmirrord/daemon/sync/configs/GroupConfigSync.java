@@ -5,6 +5,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.RemovalDelay;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.kafka.Problems;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class GroupConfigSync {
     private static final Logger LOG = LoggerFactory.getLogger(GroupConfigSync.class);
     /** The destination keeps group configs that the source may have lost. */
-    public static final String VANISHED = "GROUP_CONFIGS_VANISHED";
+    public static final String VANISHED = SyncReason.GROUP_CONFIGS_VANISHED.name();
 
     private static final String KIND = "group config";
     private static final String OPT_OUT = ", or set groups.configs.sync.enabled=false";
@@ -66,7 +67,7 @@ public final class GroupConfigSync {
             return sync(source, due, delay, nowMs);
         } catch (NoAnswerException e) {
             return List.of(new Skipped(
-                    KIND, "all of them", ConfigReason.UNREADABLE.name(), "not synced: " + Problems.text(e.reason())));
+                    KIND, "all of them", SyncReason.UNREADABLE.name(), "not synced: " + Problems.text(e.reason())));
         }
     }
 
@@ -109,7 +110,8 @@ public final class GroupConfigSync {
             if (delay.keeps(sinceMs, nowMs)) {
                 changes.remove(group);
                 String text = "its configs vanished on the source with those of most groups: " + delay.text(sinceMs);
-                problems.putIfAbsent(group, List.of(new Skipped(KIND, group, VANISHED, text)));
+                problems.putIfAbsent(
+                        group, List.of(new Skipped(KIND, group, SyncReason.GROUP_CONFIGS_VANISHED.name(), text)));
             }
         });
         problems.putAll(alter(changes));
@@ -166,7 +168,7 @@ public final class GroupConfigSync {
         return new Skipped(
                 KIND,
                 group,
-                (denied ? ConfigReason.SOURCE_UNAUTHORIZED : ConfigReason.UNREADABLE).name(),
+                (denied ? SyncReason.SOURCE_UNAUTHORIZED : SyncReason.UNREADABLE).name(),
                 "cannot be read on the source: " + refusal.text()
                         + (denied
                                 ? "; grant DESCRIBE_CONFIGS on the group to the mirror's principal"
@@ -179,7 +181,7 @@ public final class GroupConfigSync {
         return new Skipped(
                 KIND,
                 name,
-                (denied ? ConfigReason.DESTINATION_UNAUTHORIZED : ConfigReason.INVALID_VALUE).name(),
+                (denied ? SyncReason.DESTINATION_UNAUTHORIZED : SyncReason.INVALID_VALUE).name(),
                 "cannot be set on the destination: " + refusal.text()
                         + (denied
                                 ? "; grant DESCRIBE_CONFIGS and ALTER_CONFIGS on the group to the daemons' principal"

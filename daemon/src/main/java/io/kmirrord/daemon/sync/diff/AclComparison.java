@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.diff;
 
-import io.kmirrord.daemon.sync.acls.AclReason;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.daemon.sync.acls.AclRound;
 import io.kmirrord.daemon.sync.acls.AclSituation;
 import io.kmirrord.daemon.sync.acls.AclTexts;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class AclComparison {
     /** ACLs that work at the source, and that clients here will miss. */
     private static final Set<String> LACKING =
-            Set.of(AclReason.ADDRESS_RANGE.name(), AclReason.LIMITED_AT_SOURCE.name());
+            Set.of(SyncReason.ADDRESS_RANGE.name(), SyncReason.LIMITED_AT_SOURCE.name());
 
     private AclComparison() {}
 

@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.sync.diff;
 
 import io.kmirrord.daemon.sync.configs.ConfigPlan;
-import io.kmirrord.daemon.sync.configs.ConfigReason;
 import io.kmirrord.daemon.sync.configs.ConfigSituation;
 import io.kmirrord.daemon.sync.configs.ConfigValues;
 import io.kmirrord.daemon.sync.configs.ExpectedConfigs;
 import io.kmirrord.daemon.sync.configs.InheritedConfig;
 import io.kmirrord.daemon.sync.configs.TimestampConfigs;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.view.ConfigOrigins;
@@ -27,8 +27,8 @@ import java.util.TreeSet;
  * set for topics without, where less is kept or taken here. Pure.
  */
 public final class ConfigComparison {
-    private static final Set<ConfigReason> INTENDED =
-            EnumSet.of(ConfigReason.SHRINK_DELAYED, ConfigReason.SHRINK_KEPT, ConfigReason.LARGE_BATCHES);
+    private static final Set<SyncReason> INTENDED =
+            EnumSet.of(SyncReason.SHRINK_DELAYED, SyncReason.SHRINK_KEPT, SyncReason.LARGE_BATCHES);
 
     private ConfigComparison() {}
 
@@ -85,7 +85,7 @@ public final class ConfigComparison {
                         config.names() + " " + config.key(),
                         config.there(),
                         config.here(),
-                        ConfigReason.INHERITED_LESS + ": " + config.consequence() + "; " + config.whatToDo(),
+                        SyncReason.INHERITED_LESS + ": " + config.consequence() + "; " + config.whatToDo(),
                         false))
                 .toList();
     }

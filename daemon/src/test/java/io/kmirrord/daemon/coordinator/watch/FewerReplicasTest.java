@@ -7,7 +7,7 @@ import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
@@ -64,7 +64,7 @@ final class FewerReplicasTest {
 
     @Test
     void aReassignmentEndsTheFinding() {
-        assertThat(SkipReasons.isProblem("FEWER_REPLICAS")).isTrue();
+        assertThat(SyncReason.isProblem("FEWER_REPLICAS")).isTrue();
         replicas(List.of(1, 2, 3));
         awaitReasons(List.of());
     }
