@@ -11,7 +11,7 @@ import io.kmirrord.cli.plan.PrefixedPatterns;
 import io.kmirrord.cli.plan.RestorePlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.OrderSetting;
@@ -309,7 +309,7 @@ public record ReverseMirror(
                         && includes.matches(topic)
                         && !excluded.matches(topic))
                 .toList();
-        long unnamed = StateView.counts(forward.notSynced().values()).getOrDefault(SkipReasons.LOCAL_TOPIC, 0)
+        long unnamed = StateView.counts(forward.notSynced().values()).getOrDefault(SyncReason.LOCAL_TOPIC.name(), 0)
                 - localTopics(forward).count();
         if (unnamed > 0) {
             notes.add(
@@ -392,7 +392,7 @@ public record ReverseMirror(
     private static Stream<String> localTopics(MirrorSnapshot mirror) {
         return mirror.notSynced().values().stream()
                 .flatMap(report -> report.skipped().stream())
-                .filter(one -> one.reason().equals(SkipReasons.LOCAL_TOPIC))
+                .filter(one -> one.reason().equals(SyncReason.LOCAL_TOPIC.name()))
                 .map(Skipped::name);
     }
 

@@ -9,7 +9,6 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.Rounds;
-import io.kmirrord.daemon.sync.configs.GroupConfigSync;
 import io.kmirrord.daemon.sync.diff.GroupReading;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
@@ -18,7 +17,7 @@ import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.OffsetsLeft;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.view.Skipped;
@@ -42,11 +41,13 @@ final class GroupsLeft {
     /** Kinds of skipped items that the comparison of offsets covers, and for the promoted partitions only. */
     private static final Set<String> COMPARED = Set.of("group", "partition", "topic");
 
-    private static final String UNREADABLE = "UNREADABLE";
+    private static final String UNREADABLE = SyncReason.UNREADABLE.name();
 
     /** Only reported, because the operator chose the mirror's topics and where Connect runs. */
-    private static final Set<String> ONLY_REPORTED =
-            Set.of("CONNECT_ON_BOTH", "STREAMS_TOPICS_MISSING", "STREAMS_TOPICS_PREFIXED");
+    private static final Set<String> ONLY_REPORTED = Set.of(
+            SyncReason.CONNECT_ON_BOTH.name(),
+            SyncReason.STREAMS_TOPICS_MISSING.name(),
+            SyncReason.STREAMS_TOPICS_PREFIXED.name());
 
     private final Map<TopicPartition, Long> ends;
     private final Rule rule;
@@ -124,11 +125,11 @@ final class GroupsLeft {
     /** Takes the items that the final sync skipped. */
     void synced(List<Skipped> skipped) {
         for (Skipped one : skipped) {
-            if (!SkipReasons.isProblem(one.reason())) {
+            if (!SyncReason.isProblem(one.reason())) {
                 continue;
             }
             String text = one.kind() + " " + one.name() + ": " + one.text();
-            if (one.reason().equals(GroupConfigSync.VANISHED)) {
+            if (one.reason().equals(SyncReason.GROUP_CONFIGS_VANISHED.name())) {
                 notes.add(text);
             } else if (!COMPARED.contains(one.kind())) {
                 obstacles.add(one.reason().equals(UNREADABLE) ? Obstacle.passing(text) : Obstacle.lasting(text));

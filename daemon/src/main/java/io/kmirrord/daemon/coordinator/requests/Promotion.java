@@ -8,7 +8,7 @@ import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.Rounds;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.Skipped;
@@ -98,7 +98,7 @@ public final class Promotion extends RepeatedCheck.Check {
         partitions.forEach(partition -> names.addAll(List.of("partition " + partition, "topic " + partition.topic())));
         for (Skipped one : new LostBeginnings(calls).rounds().now()) {
             String name = one.kind() + " " + one.name();
-            if (names.contains(name) && !SkipReasons.isProblem(one.reason())) {
+            if (names.contains(name) && !SyncReason.isProblem(one.reason())) {
                 notes.add(name + " " + one.text());
             } else if (names.contains(name) && !request.assessed()) {
                 found.add(Obstacle.lasting(name + " " + one.text()));

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.requests;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.sync.Rounds;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.DaemonRequest.SwitchoverCheck;
@@ -105,7 +105,7 @@ public final class Switchover extends RepeatedCheck.Check {
     private void syncSettings(List<String> notes) {
         settings.stream()
                 .flatMap(sync -> sync.now().stream())
-                .filter(skipped -> SkipReasons.isProblem(skipped.reason()))
+                .filter(skipped -> SyncReason.isProblem(skipped.reason()))
                 .forEach(skipped ->
                         notes.add("not synced: " + skipped.kind() + " " + skipped.name() + ": " + skipped.text()));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ final class ConnectSinks {
                         group -> new Skipped(
                                 "group",
                                 group.getKey(),
-                                "CONNECT_ON_BOTH",
+                                SyncReason.CONNECT_ON_BOTH.name(),
                                 "has members on both clusters, so its sink connector can deliver every record twice. Stop the"
                                         + " Connect workers on the destination or, if both are intended, add the group to groups.exclude"))
                 .toList();

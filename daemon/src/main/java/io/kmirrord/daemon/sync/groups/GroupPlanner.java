@@ -3,8 +3,8 @@ package io.kmirrord.daemon.sync.groups;
 
 import io.kmirrord.daemon.sync.groups.GroupPlan.Outcome;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
-import io.kmirrord.statemachine.GroupOffset.Reason;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.HashMap;
@@ -52,7 +52,7 @@ final class GroupPlanner {
         skip(
                 "group",
                 shown(pair.group()),
-                Reason.GROUP_ACTIVE.name(),
+                SyncReason.GROUP_ACTIVE.name(),
                 "has active members on the destination, which commit their own offsets");
     }
 
@@ -60,7 +60,7 @@ final class GroupPlanner {
         skip(
                 "group",
                 shown(pair.group()) + " in " + pair.partition(),
-                Reason.LOCAL_AHEAD.name(),
+                SyncReason.LOCAL_AHEAD.name(),
                 "is ahead of the replicated source offset: it is kept until the source offset passes it or is"
                         + " rewound");
     }
@@ -69,7 +69,7 @@ final class GroupPlanner {
         skip(
                 "group",
                 shown(group) + " in " + topic,
-                Reason.LOCAL_AHEAD.name(),
+                SyncReason.LOCAL_AHEAD.name(),
                 "has offsets that the source does not have: they are kept, because the group was used on the"
                         + " destination");
     }
@@ -78,7 +78,7 @@ final class GroupPlanner {
         skip(
                 "group",
                 shown(group) + " in " + topic,
-                "DELETED_ON_SOURCE",
+                SyncReason.DELETED_ON_SOURCE.name(),
                 "has offsets that the source no longer has: they are kept, because the coordinator changed and a"
                         + " consumer on the destination may have committed them; delete them on the destination with "
                         + type.tool() + " --delete-offsets, or add the group to groups.exclude");
@@ -88,7 +88,7 @@ final class GroupPlanner {
         skip(
                 "group",
                 shown(group),
-                "DELETION_UNCONFIRMED",
+                SyncReason.DELETION_UNCONFIRMED.name(),
                 "the source no longer reports offsets in " + topic + ", but they are kept until their deletion is"
                         + " confirmed: " + why);
     }
@@ -97,7 +97,7 @@ final class GroupPlanner {
         skip(
                 "group",
                 shown(pair.group()) + " in " + pair.partition(),
-                "AHEAD_OF_COPY",
+                SyncReason.AHEAD_OF_COPY.name(),
                 "has consumed " + Plural.of(records, "record") + " on the source beyond what has been replicated");
     }
 
@@ -111,7 +111,7 @@ final class GroupPlanner {
         skip(
                 "group",
                 shown(group),
-                "OTHER_KIND",
+                SyncReason.OTHER_KIND.name(),
                 "is a group of another type on the destination; rename one of the two groups");
     }
 
@@ -120,7 +120,7 @@ final class GroupPlanner {
         skip(
                 "partition",
                 partition.toString(),
-                Reason.LOG_MOVED.name(),
+                SyncReason.LOG_MOVED.name(),
                 "its log start offset was above its end offset when checked, as happens just after mirroring"
                         + " restarts: its groups wait for the next sync");
     }
@@ -130,7 +130,7 @@ final class GroupPlanner {
         skip(
                 "partition",
                 partition.toString(),
-                "LOG_UNREADABLE",
+                SyncReason.LOG_UNREADABLE.name(),
                 "its groups are not synced yet, because its log start and end offsets cannot be read on the"
                         + " destination: " + why);
     }
@@ -140,21 +140,25 @@ final class GroupPlanner {
         skip(
                 "partition",
                 partition.toString(),
-                "SOURCE_LOG_UNREADABLE",
+                SyncReason.SOURCE_LOG_UNREADABLE.name(),
                 "its groups are not synced yet, because the source does not report its records below the"
                         + " destination's log start offset: " + why);
     }
 
     void unreadable(String group, String where, String why) {
-        skip("group", shown(group), "UNREADABLE", "its offsets cannot be read on " + where + ": " + why);
+        skip(
+                "group",
+                shown(group),
+                SyncReason.UNREADABLE.name(),
+                "its offsets cannot be read on " + where + ": " + why);
     }
 
     void unlisted(String where, String why) {
-        skip("coordinator", where, "UNREADABLE", "groups of a coordinator cannot be listed: " + why);
+        skip("coordinator", where, SyncReason.UNREADABLE.name(), "groups of a coordinator cannot be listed: " + why);
     }
 
     void hidden(String entry) {
-        skip("groups", entry, "SOURCE_UNAUTHORIZED", GroupList.HIDDEN + "; " + GroupList.HIDDEN_REMEDY);
+        skip("groups", entry, SyncReason.SOURCE_UNAUTHORIZED.name(), GroupList.HIDDEN + "; " + GroupList.HIDDEN_REMEDY);
     }
 
     private void skip(String kind, String name, String reason, String text) {
@@ -165,7 +169,7 @@ final class GroupPlanner {
         notMirroring.forEach((topic, states) -> skip(
                 "topic",
                 topic,
-                Reason.NOT_MIRRORING.name(),
+                SyncReason.NOT_MIRRORING.name(),
                 "group offsets are not synced for partitions that are " + String.join(", ", states)));
         return new GroupPlan(commits, removals, outcomes, List.copyOf(skipped.values()), undecided);
     }

@@ -9,7 +9,7 @@ import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.configs.GroupConfigSync;
-import io.kmirrord.statemachine.GroupOffset;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.Skipped;
@@ -174,7 +174,7 @@ public final class GroupSync implements AutoCloseable {
                 .forEach((group, why) -> skipped.add(new Skipped(
                         "group",
                         GroupPlanner.shown(group),
-                        why.hasMembers() ? GroupOffset.Reason.GROUP_ACTIVE.name() : "REFUSED",
+                        why.hasMembers() ? SyncReason.GROUP_ACTIVE.name() : SyncReason.REFUSED.name(),
                         why.text())));
         GroupRound round = done.round();
         if (round != null && settings != null) {

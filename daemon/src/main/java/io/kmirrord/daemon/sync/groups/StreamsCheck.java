@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync.groups;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Skipped;
@@ -22,8 +23,8 @@ import java.util.stream.Collectors;
  * application would resume at its offsets with empty state. Its group id is its application id, and starts those names. Confined to one thread at a time; blocks.
  */
 final class StreamsCheck {
-    private static final String MISSING = "STREAMS_TOPICS_MISSING";
-    private static final String PREFIXED = "STREAMS_TOPICS_PREFIXED";
+    private static final String MISSING = SyncReason.STREAMS_TOPICS_MISSING.name();
+    private static final String PREFIXED = SyncReason.STREAMS_TOPICS_PREFIXED.name();
 
     /** A listing of all topics is large, and applications rarely add one. */
     private static final long LISTING_MS = 30_000;
@@ -49,7 +50,7 @@ final class StreamsCheck {
             return List.of(new Skipped(
                     "groups",
                     "all of them",
-                    "UNREADABLE",
+                    SyncReason.UNREADABLE.name(),
                     "not checked for missing Kafka Streams topics: " + Problems.text(e.reason())));
         }
     }

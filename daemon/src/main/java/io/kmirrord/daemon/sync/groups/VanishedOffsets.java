@@ -4,7 +4,7 @@ package io.kmirrord.daemon.sync.groups;
 import io.kmirrord.daemon.sync.RemovalDelay;
 import io.kmirrord.daemon.sync.groups.OffsetOrigins.Orphans;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ record VanishedOffsets(GroupFacts facts, OffsetOrigins origins, long nowMs) {
         return new Skipped(
                 "group",
                 GroupPlanner.shown(group) + " in " + topic,
-                SkipReasons.OFFSETS_VANISHED,
+                SyncReason.OFFSETS_VANISHED.name(),
                 "its offsets vanished on the source, which may have lost __consumer_offsets: "
                         + facts.delay().text(sinceMs));
     }

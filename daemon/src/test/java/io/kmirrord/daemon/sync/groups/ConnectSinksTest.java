@@ -5,7 +5,7 @@ import static io.kmirrord.daemon.sync.groups.GroupsFixture.A0;
 import static io.kmirrord.daemon.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
@@ -25,7 +25,7 @@ final class ConnectSinksTest {
     private List<String> problemsAfter(long ms) {
         site.nowMs.addAndGet(ms);
         return sync.rounds().now().stream()
-                .filter(one -> SkipReasons.isProblem(one.reason()))
+                .filter(one -> SyncReason.isProblem(one.reason()))
                 .map(one -> one.name() + " " + one.reason())
                 .toList();
     }
