@@ -309,7 +309,8 @@ final class Coordination implements AutoCloseable {
                 new DaemonSnapshot.GroupFigures(groups.committed(), ageMs),
                 findings,
                 DaemonFindings.recoveryPoint(coordinated, findings, read != null),
-                coordinated.pointAgeMs());
+                coordinated.pointAgeMs(),
+                coordinated.readiness());
     }
 
     @Override

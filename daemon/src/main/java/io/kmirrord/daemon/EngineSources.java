@@ -2,6 +2,7 @@
 package io.kmirrord.daemon;
 
 import io.kmirrord.daemon.coordinator.job.SourceAccess;
+import io.kmirrord.daemon.coordinator.job.SourceSite;
 import io.kmirrord.daemon.coordinator.topics.SourceDrills;
 import io.kmirrord.daemon.partition.Engine;
 import io.kmirrord.daemon.source.SourceAdmin;
@@ -14,6 +15,7 @@ import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +83,12 @@ final class EngineSources implements SourceAccess {
                                         .filter(one -> one.held().destination().equals(clusterId))
                                         .toList())
                         .thenApply(found -> found.orElse(List.of()));
+    }
+
+    @Override
+    public CompletableFuture<Optional<SourceSite>> site(String mirror) {
+        Engine present = engine;
+        return present == null ? notYet() : present.sourceState(mirror, (view, clusterId) -> SourceSite.of(view));
     }
 
     @Override

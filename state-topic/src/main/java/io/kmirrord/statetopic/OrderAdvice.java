@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param topics all of the mirror, by their names on the destination
  */
 public record OrderAdvice(String mirror, MirrorSettings settings, Collection<String> topics) {
-    /** The key of {@link #setting} in the details of a source check that has passed. */
+    /** The key of {@link #setting} in the details of a source check. */
     public static final String DETAIL = "order";
 
     /** Schema Registry and Karapace, Apicurio, and the names that Debezium's guides give the schema history. */
@@ -64,21 +64,31 @@ public record OrderAdvice(String mirror, MirrorSettings settings, Collection<Str
                         + " failover --consistent applies it");
     }
 
-    private Optional<String> suggestion() {
+    /** Returns the topics whose names suggest schemas or Connect's offsets, sorted. */
+    public List<String> recognized() {
+        return Stream.concat(named(SCHEMAS), named(OFFSETS)).distinct().sorted().toList();
+    }
+
+    /** Returns the order that the names of the topics suggest; empty if they need none. */
+    public Optional<String> suggestedOrder() {
         List<String> schemas = named(SCHEMAS).toList();
         List<String> offsets =
                 named(OFFSETS).filter(topic -> !schemas.contains(topic)).toList();
         if ((schemas.isEmpty() && offsets.isEmpty()) || schemas.size() + offsets.size() == topics.size()) {
             return Optional.empty();
         }
-        String order = Stream.of(schemas, List.of(OrderSetting.REST), offsets)
+        return Optional.of(Stream.of(schemas, List.of(OrderSetting.REST), offsets)
                 .filter(stage -> !stage.isEmpty())
                 .map(stage -> String.join(",", stage))
-                .collect(Collectors.joining(">"));
-        return Optional.of("the mirror appears to have schema or Connect offset topics, which a failover can leave"
-                + " inconsistent with their data; to let failover --consistent prevent that, run `" + config()
-                + " --set '" + OrderSetting.KEY + "=" + order + "'` once all daemons run release 0.4.0 or later"
-                + (isRecorded() ? "" : ", and while the source is available"));
+                .collect(Collectors.joining(">")));
+    }
+
+    private Optional<String> suggestion() {
+        return suggestedOrder()
+                .map(order -> "the mirror appears to have schema or Connect offset topics, which a failover can leave"
+                        + " inconsistent with their data; to let failover --consistent prevent that, run `" + config()
+                        + " --set '" + OrderSetting.KEY + "=" + order + "'` once all daemons run release 0.4.0 or later"
+                        + (isRecorded() ? "" : ", and while the source is available"));
     }
 
     private Stream<String> named(Pattern usual) {

@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.OrderSetting;
+import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -59,6 +60,7 @@ public record ReverseMirror(
             SourceSettings.BOOTSTRAP,
             "source.address.map",
             MirrorSettings.IGNORED_NODES,
+            Precaution.DISMISSED,
             TopicNames.PREFIX,
             TopicNames.SOURCE_PREFIX);
 

@@ -18,8 +18,15 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Has every daemon beside a broker check a mirror's source, and waits for all of them. For one thread. */
-public record SourceCheckRequest(Invocation call, Duration timeout) {
+/**
+ * Has every daemon beside a broker check a mirror's source, and waits for all of them. For one thread.
+ *
+ * @param advises whether it warns about the order of topics, which a readiness report does itself
+ */
+public record SourceCheckRequest(Invocation call, Duration timeout, boolean advises) {
+    public SourceCheckRequest(Invocation call, Duration timeout) {
+        this(call, timeout, true);
+    }
 
     /** As the other, for the source alone. */
     public CheckReport run(Destination destination, CheckPlan plan, String requestId) {
@@ -63,6 +70,7 @@ public record SourceCheckRequest(Invocation call, Duration timeout) {
         String order = details.get(OrderAdvice.DETAIL);
         // The advice assumes an existing mirror and all its topics, which a check for a reversal need not have.
         if (order != null
+                && advises
                 && destination.read(view -> view.mirror(plan.mirror()).isPresent()
                         && CheckPlan.of(view, plan.mirror()).equals(plan))) {
             call.note("warning: " + order);

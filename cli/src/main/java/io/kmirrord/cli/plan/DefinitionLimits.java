@@ -3,11 +3,15 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.codec.RecordSize;
+import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +63,17 @@ public final class DefinitionLimits {
         Map<String, String> changed = new TreeMap<>(next.config());
         present.ifPresent(stored -> changed.entrySet().removeAll(stored.config().entrySet()));
         requireLengths(key.mirror(), changed);
+        List<String> older = changed.containsKey(Precaution.DISMISSED)
+                ? daemonsWithout(view, DaemonRequest.ReadinessRequest.class.getSimpleName(), next.atMs())
+                : List.of();
+        if (!older.isEmpty()) {
+            throw CliError.BAD_SETTINGS.withRemedy(
+                    "upgrade these daemons, then retry",
+                    key.mirror(),
+                    " " + Precaution.DISMISSED
+                            + " is unknown to the daemons on these nodes, which would stop replicating: "
+                            + Texts.some(older));
+        }
         long before = present.map(stored -> bytesOnceStarted(key, stored)).orElse(0L);
         long after = bytesOnceStarted(key, next);
         if (after > MAX_BYTES && after > before) {
@@ -72,6 +87,17 @@ public final class DefinitionLimits {
         if (after > before / 2) {
             StateQuota.of(view, key.mirror(), next.atMs()).require();
         }
+    }
+
+    /** Returns the nodes whose daemons lack a capability. The last heartbeat of a removed node remains, so only the last hour counts. */
+    public static List<String> daemonsWithout(StateView view, String capability, long nowMs) {
+        return view.heartbeats().entrySet().stream()
+                .filter(node ->
+                        nowMs - node.getValue().atMs() < Duration.ofHours(1).toMillis()
+                                && node.getValue().problem().isEmpty()
+                                && !node.getValue().requests().contains(capability))
+                .map(node -> node.getKey().toString())
+                .toList();
     }
 
     /** Throws BAD_SETTINGS if a key or value is too long. */

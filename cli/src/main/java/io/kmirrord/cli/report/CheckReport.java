@@ -1,19 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.SourceProblem;
+import io.kmirrord.statetopic.OrderAdvice;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Results of the daemons' checks of a source. Immutable.
  *
  * @param results a line for each node that can use the source, and for each problem of the others
+ * @param readiness null where another command checks only the source
+ * @param strict whether an open or unknown item fails the check
  */
-public record CheckReport(String mirror, List<Row> results) implements Report {
+public record CheckReport(
+        String mirror,
+        List<Row> results,
+        @Nullable ReadinessReport readiness,
+        @JsonIgnore boolean strict) implements Report {
+    /** Of 40, the rest being for notes on stderr. */
+    private static final int SCREEN_LINES = 38;
+
+    private static final int SHOWN_ROWS = 6;
+
+    public CheckReport(String mirror, List<Row> results) {
+        this(mirror, results, null, false);
+    }
 
     /** A result of one node. {@code whatToDo} is empty where nothing is wrong. */
     public record Row(int node, String host, boolean ok, String result, String whatToDo) {}
@@ -27,11 +49,11 @@ public record CheckReport(String mirror, List<Row> results) implements Report {
             return List.of(new Row(node, host, false, answer.message(), "check the log of the daemon on node " + node));
         }
         return answer.details().entrySet().stream()
+                .filter(one -> !one.getKey().equals(OrderAdvice.DETAIL))
                 .sorted(java.util.Map.Entry.comparingByKey())
                 .map(one -> {
-                    var lines = one.getValue().split("\n", 2);
-                    var remedy = lines.length > 1 ? lines[1] : "";
-                    return new Row(node, host, false, one.getKey() + ": " + lines[0], remedy);
+                    SourceProblem failed = SourceProblem.parse(one.getValue());
+                    return new Row(node, host, false, one.getKey() + ": " + failed.problem(), failed.remedy());
                 })
                 .toList();
     }
@@ -43,7 +65,7 @@ public record CheckReport(String mirror, List<Row> results) implements Report {
 
     @Override
     public int exitCode() {
-        return isOk() ? ExitCode.OK : ExitCode.PARTIAL;
+        return isOk() && (!strict || (readiness != null && readiness.ready())) ? ExitCode.OK : ExitCode.PARTIAL;
     }
 
     public String summary() {
@@ -58,11 +80,43 @@ public record CheckReport(String mirror, List<Row> results) implements Report {
 
     @Override
     public String print() {
-        var table = new TextTable("NODE", "HOST", "RESULT");
-        results.forEach(row -> table.row(
-                row.node(),
-                row.host(),
-                row.result() + (row.whatToDo().isEmpty() ? "" : "; what to do: " + row.whatToDo())));
-        return summary() + System.lineSeparator() + table;
+        return print(false);
+    }
+
+    @Override
+    public String print(boolean all) {
+        List<String> lines = new ArrayList<>(List.of(summary()));
+        lines.addAll(table(all || readiness == null));
+        if (readiness != null) {
+            lines.addAll(new ReadinessText(mirror, readiness, all).lines(SCREEN_LINES - lines.size()));
+        }
+        return String.join(System.lineSeparator(), lines);
+    }
+
+    /** Of many rows, each distinct problem comes before any repetition or success. */
+    private List<String> table(boolean all) {
+        Map<String, Row> first = new LinkedHashMap<>();
+        results.stream().filter(row -> !row.ok()).forEach(row -> first.putIfAbsent(row.result(), row));
+        List<Row> shown = all || results.size() <= SHOWN_ROWS
+                ? results
+                : Stream.concat(first.values().stream(), results.stream().sorted(Comparator.comparing(Row::ok)))
+                        .distinct()
+                        .limit(SHOWN_ROWS)
+                        .toList();
+        TextTable table = new TextTable("NODE", "HOST", "RESULT");
+        for (Row row : shown) {
+            int origin = first.getOrDefault(row.result(), row).node();
+            table.row(
+                    row.node(),
+                    row.host(),
+                    !all && origin != row.node()
+                            ? "the same problem as on node " + origin
+                            : row.result() + (row.whatToDo().isEmpty() ? "" : "; what to do: " + row.whatToDo()));
+        }
+        List<String> lines = new ArrayList<>(table.toString().lines().toList());
+        if (shown.size() < results.size()) {
+            lines.add("and " + Plural.of(results.size() - shown.size(), "more result") + "; --all lists them");
+        }
+        return lines;
     }
 }

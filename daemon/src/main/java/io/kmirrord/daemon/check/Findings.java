@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.check;
 
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.view.SourceProblem;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +27,7 @@ final class Findings {
         summary = text;
     }
 
-    /** Adds a detail for an outcome without problems. */
+    /** Adds a detail that is no problem. */
     void advise(String key, String text) {
         advice.put(key, text);
     }
@@ -36,7 +37,7 @@ final class Findings {
     }
 
     void add(String what, String problem, String remedy) {
-        problems.put(what, problem.replace('\n', ' ') + "\n" + remedy);
+        problems.put(what, new SourceProblem(problem, remedy).stored());
     }
 
     /** Adds a problem of a topic; those of many topics are one. */
@@ -54,7 +55,7 @@ final class Findings {
         topics.forEach((key, names) -> {
             String first = String.join(", ", names.stream().limit(MOST_NAMES).toList());
             String more = names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "";
-            all.put(key.get(0) + " on " + first + more, key.get(1) + "\n" + key.get(2));
+            all.put(key.get(0) + " on " + first + more, new SourceProblem(key.get(1), key.get(2)).stored());
         });
         return all;
     }

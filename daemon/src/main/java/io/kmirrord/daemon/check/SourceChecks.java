@@ -51,17 +51,17 @@ public record SourceChecks(SourceClients sources, Starts starts, String stateTop
 
     private RecordValue.Outcome answer(
             RecordKey.Request key, DaemonRequest.CheckRequest request, @Nullable String clusterId) {
-        Map<String, String> start = new HashMap<>();
+        Map<String, String> details = new HashMap<>();
         Findings findings = check(key.mirror(), request, clusterId, (listing, admin) -> {
             if (request.start()) {
-                start.putAll(starts.check(key, request, listing, admin));
+                details.putAll(starts.check(key, request, listing, admin));
             }
         });
-        start.putAll(findings.advice());
+        details.putAll(findings.advice());
+        details.putAll(findings.details());
         boolean usable = findings.details().isEmpty();
         LOG.info("mirror {}: its source was checked: {}", key.mirror(), findings.text());
-        return new RecordValue.Outcome(
-                usable, findings.text(), request.nodeId(), nowMs.getAsLong(), usable ? start : findings.details());
+        return new RecordValue.Outcome(usable, findings.text(), request.nodeId(), nowMs.getAsLong(), details);
     }
 
     private Findings check(

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.SourceCalls;
+import io.kmirrord.daemon.coordinator.readiness.ReadinessJob;
 import io.kmirrord.daemon.coordinator.requests.DiffJob;
 import io.kmirrord.daemon.coordinator.requests.Promotion;
 import io.kmirrord.daemon.coordinator.requests.RepeatedCheck;
@@ -58,7 +59,8 @@ import org.jspecify.annotations.Nullable;
  * Coordinates one mirror for as long as the local broker leads its partition of the state topic. Three threads run most
  * of it, one job at a time each: one starts and finds topics, one syncs groups, configs and ACLs, and one promotes and
  * compares. So group offsets go on while a start waits for a broker, and an operator gets an answer while a sync waits
- * for the source. A fourth watches the destination's topic configs, and never waits for the source.
+ * for the source. A fourth watches the destination's topic configs, and never waits for the source. A fifth evaluates the
+ * readiness for a disaster, which must not delay a move.
  * Thread-safe; does not block.
  */
 final class MirrorLease implements Coordinator, AutoCloseable {
@@ -70,6 +72,8 @@ final class MirrorLease implements Coordinator, AutoCloseable {
     private final TaskThread syncs;
     private final TaskThread questions;
     private final TaskThread drift;
+    private final TaskThread precautions;
+    private final ReadinessJob readiness;
     private final Task starts;
     private final Task discover;
     private final Task lineage;
@@ -96,6 +100,8 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         syncs = new TaskThread("kmirrord-sync-" + mirror, "mirror " + mirror);
         questions = new TaskThread("kmirrord-questions-" + mirror, "mirror " + mirror);
         drift = new TaskThread("kmirrord-drift-" + mirror, "mirror " + mirror);
+        precautions = new TaskThread("kmirrord-readiness-" + mirror, "mirror " + mirror);
+        readiness = new ReadinessJob(calls);
         groups = new GroupSync(new GroupSync.Parts(
                 state,
                 () -> source.admin().groups(),
@@ -139,6 +145,15 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         topics.after(FIRST, discover);
         topics.after(FIRST, lineage);
         topics.after(FIRST, holds);
+        scheduleChecks();
+        inSync = new InSyncCheck(calls);
+        topics.after(FIRST, regular("check of in-sync replicas", inSync::run));
+        rounds.forEach((subject, sync) -> syncs.after(FIRST, regular("sync of " + subject, sync::next)));
+        watchDrift(configs);
+        precautions.after(ReadinessJob.TICK, regular("readiness report", readiness::run));
+    }
+
+    private void scheduleChecks() {
         for (PeriodicCheck<?> check : List.of(
                 new PeriodicCheck<>(calls, LostBeginnings.SUBJECT, new LostBeginnings(calls)),
                 new PeriodicCheck<>(calls, FewerReplicas.SUBJECT, new FewerReplicas(calls)),
@@ -148,10 +163,6 @@ final class MirrorLease implements Coordinator, AutoCloseable {
                 new PeriodicCheck<>(calls, SourceWrites.SUBJECT, new SourceWrites(calls)))) {
             topics.after(FIRST, regular("check of " + check.subject(), check::run));
         }
-        inSync = new InSyncCheck(calls);
-        topics.after(FIRST, regular("check of in-sync replicas", inSync::run));
-        rounds.forEach((subject, sync) -> syncs.after(FIRST, regular("sync of " + subject, sync::next)));
-        watchDrift(configs);
     }
 
     private static ConfigSync configSync(MirrorCalls calls) {
@@ -177,6 +188,7 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         syncs.close();
         questions.close();
         drift.close();
+        precautions.close();
         consistent.close();
         groups.close();
         shares.close();
@@ -285,6 +297,11 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         consistent.serve(key, request);
     }
 
+    @Override
+    public void serve(RecordKey.Request key, DaemonRequest.ReadinessRequest request) {
+        precautions.soon(request("readiness report", once(() -> readiness.serve(key, request))));
+    }
+
     private List<Rounds> settings() {
         return Stream.of(ConfigSync.SUBJECT, AclSync.SUBJECT).map(rounds::get).toList();
     }
@@ -314,7 +331,10 @@ final class MirrorLease implements Coordinator, AutoCloseable {
         rounds.forEach((subject, sync) -> last.put(subject, sync.lastSuccess()));
         consistent.lastSearch().ifPresent(search -> last.put(RecoveryPoint.SUBJECT, search));
         return new Coordinated(
-                Duration.ofNanos(System.nanoTime() - startedNanos).toMillis(), last, consistent.pointAgeMs());
+                Duration.ofNanos(System.nanoTime() - startedNanos).toMillis(),
+                last,
+                consistent.pointAgeMs(),
+                readiness.summary());
     }
 
     /** Returns the findings about the ISR of the mirror partitions. */

@@ -2,20 +2,26 @@
 package io.kmirrord.daemon.source;
 
 import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
+import org.apache.kafka.clients.admin.DescribeProducersResult;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 
-/** The requests behind {@link SourceAdmin#transactionalProducers} and {@link SourceAdmin#transactionalIds}. Does not block. */
-final class AdminTransactions {
+/** Requests the transactional producers of a cluster. Does not block. */
+public final class AdminTransactions {
     private AdminTransactions() {}
 
     static CompletableFuture<Set<Long>> producers(Admin admin, Set<TopicPartition> partitions, Duration timeout) {
@@ -26,6 +32,27 @@ final class AdminTransactions {
                         .filter(AdminTransactions::isTransactional)
                         .map(ProducerState::producerId)
                         .collect(Collectors.toSet()));
+    }
+
+    /** Returns, for each partition that responds in time, whether it has one. Fails only for a missing permission. */
+    public static CompletableFuture<Map<TopicPartition, Boolean>> partitions(
+            Admin admin, Set<TopicPartition> partitions, Duration timeout) {
+        DescribeProducersResult result =
+                admin.describeProducers(partitions, new DescribeProducersOptions().timeoutMs((int) timeout.toMillis()));
+        Map<TopicPartition, Boolean> found = new ConcurrentHashMap<>();
+        List<CompletableFuture<?>> responses = new ArrayList<>();
+        for (TopicPartition partition : partitions) {
+            responses.add(Answers.future(result.partitionResult(partition)).handle((state, problem) -> {
+                if (problem == null) {
+                    found.put(partition, state.activeProducers().stream().anyMatch(AdminTransactions::isTransactional));
+                } else if (Problems.unwrap(problem) instanceof AuthorizationException denied) {
+                    throw denied;
+                }
+                return partition;
+            }));
+        }
+        return CompletableFuture.allOf(responses.toArray(new CompletableFuture<?>[0]))
+                .thenApply(done -> found);
     }
 
     /** Only a transaction marker sets the coordinator epoch, so a producer in its first transaction has none. */

@@ -31,6 +31,8 @@ public final class FakeDestination implements DestinationAccess {
     private Map<Integer, Undrained> undrained = Map.of();
     private Set<Integer> fenced = Set.of();
     private Set<Integer> silent = Set.of();
+    private final Map<String, String> brokerConfigs = new HashMap<>();
+    private final Set<String> transactional = new HashSet<>();
     private int defaultReplicas = 1;
     private Consumer<Topic> deleted = topic -> {};
     private Runnable beforeDescribe = () -> {};
@@ -218,6 +220,28 @@ public final class FakeDestination implements DestinationAccess {
     public synchronized CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas) {
         preferred.add(Map.copyOf(replicas));
         return CompletableFuture.completedFuture(null);
+    }
+
+    public synchronized void brokerConfig(String key, String value) {
+        brokerConfigs.put(key, value);
+    }
+
+    @Override
+    public synchronized CompletableFuture<Map<String, String>> brokerConfigs(int broker) {
+        return CompletableFuture.completedFuture(Map.copyOf(brokerConfigs));
+    }
+
+    /** Sets the topics that have transactional producers. */
+    public synchronized void transactions(String... names) {
+        transactional.clear();
+        transactional.addAll(List.of(names));
+    }
+
+    @Override
+    public synchronized CompletableFuture<Map<TopicPartition, Boolean>> transactional(
+            Set<TopicPartition> partitions, Duration timeout) {
+        return CompletableFuture.completedFuture(
+                partitions.stream().collect(Collectors.toMap(one -> one, one -> transactional.contains(one.topic()))));
     }
 
     public synchronized void defaultReplicas(int factor) {

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.fake;
 
 import io.kmirrord.daemon.coordinator.job.SourceAccess;
+import io.kmirrord.daemon.coordinator.job.SourceSite;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
@@ -14,6 +15,7 @@ import io.kmirrord.statemachine.view.Hop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -30,6 +32,8 @@ public final class FakeTopics implements SourceAccess {
     private SourcePosition position = new SourcePosition.Absent();
     private List<UnfinishedSwitchover> switchovers = List.of();
     private Set<UUID> drilled = Set.of();
+    private Optional<SourceSite> site = Optional.empty();
+    private Set<Integer> brokers = Set.of();
     private String clusterId = "source";
     private SourcePolicy policy = SourcePolicy.EVERYTHING;
     private @Nullable RuntimeException failure;
@@ -101,7 +105,12 @@ public final class FakeTopics implements SourceAccess {
 
     /** What {@link #allTopics} answers. */
     public synchronized SourceListing listing() {
-        return new SourceListing(new ClusterMetadata(clusterId, Map.of(), List.copyOf(topics.values())), policy);
+        return new SourceListing(
+                new ClusterMetadata(
+                        clusterId,
+                        FakeDestination.nodesOf(brokers, Set.of()).addresses(),
+                        List.copyOf(topics.values())),
+                policy);
     }
 
     @Override
@@ -143,6 +152,20 @@ public final class FakeTopics implements SourceAccess {
         Map<String, List<Hop>> found = new TreeMap<>(upstream);
         found.keySet().retainAll(asked.keySet());
         return CompletableFuture.completedFuture(found);
+    }
+
+    public synchronized void brokers(Integer... ids) {
+        brokers = Set.of(ids);
+    }
+
+    /** Gives it a state topic. */
+    public synchronized void install(SourceSite installed) {
+        site = Optional.of(installed);
+    }
+
+    @Override
+    public synchronized CompletableFuture<Optional<SourceSite>> site(String mirror) {
+        return CompletableFuture.completedFuture(site);
     }
 
     /** Sets the topics that it has stopped for a drill. */

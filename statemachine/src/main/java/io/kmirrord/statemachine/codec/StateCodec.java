@@ -27,6 +27,7 @@ import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.ConfigDrift;
 import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -281,6 +282,7 @@ public final class StateCodec {
         for (JsonNode mirror : value.path("coordinated")) {
             if (mirror instanceof ObjectNode coordinated) {
                 coordinated.putIfAbsent("pointAgeMs", LongNode.valueOf(-1));
+                supply(coordinated, "readiness", ReadinessSummary.NONE);
             }
         }
         if (value.path("start") instanceof ObjectNode previewed) {

@@ -237,5 +237,11 @@ public final class MirrorSetting {
                     + " independent orders. A topic belongs to the stage that names it, otherwise to the first matching pattern; `.*`"
                     + " takes only the remaining topics. A transaction belongs to the earliest stage that it writes to");
 
+    static final Setting<List<String>> CHECK_DISMISSED = TABLE.optional(
+            Precaution.DISMISSED,
+            List.of(),
+            Precaution::parse,
+            "Items of the [readiness report](prepare.md#dismiss-an-item) whose risk you accept, comma-separated, such as `quotas,switchover`");
+
     private MirrorSetting() {}
 }

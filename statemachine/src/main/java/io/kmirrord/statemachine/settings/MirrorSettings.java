@@ -102,6 +102,7 @@ public record MirrorSettings(
                 reader.get(MirrorSetting.USERS_EXCLUDE));
         // Only checked here: mirrorctl copies it into the desired state of a stop.
         reader.get(MirrorSetting.OFFSET_GAP);
+        reader.get(MirrorSetting.CHECK_DISMISSED);
         if (settings.acls().enabled() && settings.topicNames().hasPrefix()) {
             reader.problem("acls.sync.enabled = 'true' cannot be combined with "
                     + settings.topicNames().text()

@@ -11,7 +11,7 @@ import java.util.Map;
  * @param rounds by subject: {@link #DISCOVERY} and each sync
  * @param pointAgeMs of the newest consistent recovery point that includes all topics, on the wall clock; -1 if none is known
  */
-public record Coordinated(long leaseAgeMs, Map<String, Round> rounds, long pointAgeMs) {
+public record Coordinated(long leaseAgeMs, Map<String, Round> rounds, long pointAgeMs, ReadinessSummary readiness) {
 
     /** The subject of topic discovery, here and in its {@link RecordValue.SyncReport}. */
     public static final String DISCOVERY = "topics";
@@ -26,6 +26,11 @@ public record Coordinated(long leaseAgeMs, Map<String, Round> rounds, long point
 
     public Coordinated {
         rounds = Map.copyOf(rounds);
+    }
+
+    /** Creates the account of a mirror without a readiness report. */
+    public Coordinated(long leaseAgeMs, Map<String, Round> rounds, long pointAgeMs) {
+        this(leaseAgeMs, rounds, pointAgeMs, ReadinessSummary.NONE);
     }
 
     /** Creates the account of a mirror without a recovery point. */

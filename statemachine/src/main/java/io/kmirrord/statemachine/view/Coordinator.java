@@ -15,5 +15,7 @@ public interface Coordinator {
 
     void serve(RecordKey.Request key, DaemonRequest.SurveyRequest request);
 
+    void serve(RecordKey.Request key, DaemonRequest.ReadinessRequest request);
+
     void serve(RecordKey.Request key, DaemonRequest.ScopedFailover request);
 }

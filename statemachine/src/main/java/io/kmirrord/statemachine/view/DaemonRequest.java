@@ -319,6 +319,14 @@ public sealed interface DaemonRequest extends RecordValue {
         }
     }
 
+    /** Evaluate the readiness for a disaster, and change nothing. The outcome's details are those of {@code ReadinessCodec}. */
+    record ReadinessRequest(long expiresMs) implements CoordinatorRequest {
+        @Override
+        public void serve(RecordKey.Request key, Coordinator coordinator) {
+            coordinator.serve(key, this);
+        }
+    }
+
     /**
      * Find a transactionally consistent recovery point, and fail over to it. The outcome is done once the partitions may open,
      * or, for a preview, if there is such a point. Its details are those of {@link RecoveryPoint}, and are empty if an earlier

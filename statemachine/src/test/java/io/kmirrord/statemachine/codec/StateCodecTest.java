@@ -249,6 +249,7 @@ final class StateCodecTest {
                 new StateRecord(
                         new RecordKey.Request("west", "r-13"),
                         new DaemonRequest.SurveyRequest(List.of("orders.*"), 9_000)),
+                new StateRecord(new RecordKey.Request("west", "r-ready"), new DaemonRequest.ReadinessRequest(9_000)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-consistent"),
                         new DaemonRequest.ConsistentFailover(List.of("orders.*"), true, 9_000)),

@@ -5,8 +5,6 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Snapshot;
-import io.kmirrord.cli.operation.SourceCheckRequest;
-import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.DescribeReport;
 import io.kmirrord.cli.report.LagReport;
@@ -47,11 +45,13 @@ public record MirrorQueries(Invocation call) {
         return LagReport.of(report, call.clock().millis());
     }
 
-    /** Has every daemon test the source, and before the mirror's first start also the destination. */
+    /** Has every daemon test the source, and before the mirror's first start also the destination. Reports the readiness. */
     public CheckReport check(Destination destination, Duration timeout) {
-        CheckPlan plan = destination.readToEnd(view -> CheckPlan.of(view, call.mirror()));
-        boolean unstarted = destination.read(view -> view.topics(call.mirror()).isEmpty());
-        return new SourceCheckRequest(call, timeout)
-                .run(destination, plan, call.stamp().operationId(), unstarted);
+        return check(destination, timeout, false);
+    }
+
+    /** The same; with {@code strict}, an open or unknown item of the readiness report fails the check. */
+    public CheckReport check(Destination destination, Duration timeout, boolean strict) {
+        return new CheckRun(call, destination, timeout).run(strict);
     }
 }

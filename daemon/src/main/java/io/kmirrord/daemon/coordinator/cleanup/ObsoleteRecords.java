@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.cleanup;
 
+import io.kmirrord.daemon.coordinator.readiness.Drills;
 import io.kmirrord.daemon.coordinator.topics.MovedTopics;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -244,6 +245,7 @@ record ObsoleteRecords(
         Set<String> kept = history.newest(newest);
         // They can name the topics that a failover found missing.
         kept.addAll(history.firstSince(endedMs(), newest));
+        Drills.last(operations()).ifPresent(key -> kept.add(key.operationId()));
         for (StateRecord record : records) {
             if (record.key() instanceof RecordKey.Operation key
                     && record.value() instanceof RecordValue.Operation operation
@@ -257,6 +259,17 @@ record ObsoleteRecords(
         }
 
         return kept;
+    }
+
+    private Map<RecordKey.Operation, RecordValue.Operation> operations() {
+        Map<RecordKey.Operation, RecordValue.Operation> operations = new HashMap<>();
+        for (StateRecord record : records) {
+            if (record.key() instanceof RecordKey.Operation key
+                    && record.value() instanceof RecordValue.Operation operation) {
+                operations.put(key, operation);
+            }
+        }
+        return operations;
     }
 
     private boolean movedTopics(RecordValue.Operation operation) {

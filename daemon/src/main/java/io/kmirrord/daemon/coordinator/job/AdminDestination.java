@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.ProducerIdDrain;
+import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -200,6 +202,21 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain) implements De
                 .thenApply(configs -> Integer.valueOf(Objects.requireNonNull(configs.get(resource))
                         .get("default.replication.factor")
                         .value()));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, String>> brokerConfigs(int broker) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
+        return Answers.future(admin.describeConfigs(List.of(resource)).all())
+                .thenApply(configs -> Objects.requireNonNull(configs.get(resource)).entries().stream()
+                        .collect(Collectors.toMap(
+                                ConfigEntry::name, entry -> Objects.requireNonNullElse(entry.value(), ""))));
+    }
+
+    @Override
+    public CompletableFuture<Map<TopicPartition, Boolean>> transactional(
+            Set<TopicPartition> partitions, Duration timeout) {
+        return AdminTransactions.partitions(admin, partitions, timeout);
     }
 
     @Override

@@ -43,6 +43,15 @@ public interface DestinationAccess {
     /** Requests {@code default.replication.factor} of a running broker. */
     CompletableFuture<Integer> defaultReplicationFactor(int broker);
 
+    /** Requests the configs of a running broker. A value that Kafka hides, as those of plugins, is empty. */
+    CompletableFuture<Map<String, String>> brokerConfigs(int broker);
+
+    /**
+     * Requests whether partitions have a transactional producer that has not expired. One that does not respond is left out, and a missing
+     * permission fails the request.
+     */
+    CompletableFuture<Map<TopicPartition, Boolean>> transactional(Set<TopicPartition> partitions, Duration timeout);
+
     CompletableFuture<Void> createPartitions(String topic, int total);
 
     CompletableFuture<Void> deleteTopic(UUID id);

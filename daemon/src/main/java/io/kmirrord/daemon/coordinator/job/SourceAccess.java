@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,9 @@ public interface SourceAccess {
 
     /** Reads the ids of the topics that a mirror's source has from this cluster, and has stopped for a drill. */
     CompletableFuture<Set<UUID>> drilled(String mirror);
+
+    /** Reads the daemons and mirror topics of a mirror's source; empty if it has no state topic. */
+    CompletableFuture<Optional<SourceSite>> site(String mirror);
 
     /** Asks what the source says of a mirror of this partition from here, so what both have in common. */
     CompletableFuture<SourcePosition> position(PartitionId partition, String topic);

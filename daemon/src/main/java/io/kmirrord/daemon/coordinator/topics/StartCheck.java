@@ -9,6 +9,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.SourceAccess;
 import io.kmirrord.daemon.coordinator.job.SourceCalls;
+import io.kmirrord.daemon.coordinator.job.SourceSite;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
@@ -176,6 +177,11 @@ public final class StartCheck {
         @Override
         public CompletableFuture<Map<String, String>> unconfirmedLimits(String mirror) {
             return others.unconfirmedLimits(mirror);
+        }
+
+        @Override
+        public CompletableFuture<Optional<SourceSite>> site(String mirror) {
+            return others.site(mirror);
         }
 
         @Override

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.monitoring.metrics;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.protocol.security.ClientCertificate;
 import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.view.ReadinessSummary;
 import java.util.List;
 import java.util.Map;
 
@@ -78,7 +79,8 @@ public record DaemonSnapshot(
             GroupFigures groups,
             List<Finding> findings,
             int recoveryPoint,
-            long recoveryPointAgeMs) {
+            long recoveryPointAgeMs,
+            ReadinessSummary readiness) {
         public Ownership {
             notSynced = Map.copyOf(notSynced);
             findings = List.copyOf(findings);

@@ -40,6 +40,13 @@ public enum Metric {
             "Age of the newest consistent recovery point, for the set of topics that is furthest back; published by the"
                     + " coordinator while every topic has a recovery point",
             "mirror"),
+    READINESS_ITEMS(
+            Kind.GAUGE,
+            "kmirrord_mirror_readiness_items",
+            "Items of the readiness report of mirrorctl check whose status is open or unknown, without the health; published by the"
+                    + " coordinator while the mirror has running topics, and up to 15 minutes old",
+            "mirror",
+            "status"),
     RPO_USED(
             Kind.GAUGE,
             "kmirrord_rpo_used_ratio",

@@ -86,6 +86,7 @@ final class SnapshotGauges {
         perMirror(Metric.RECOVERY_POINT_AGE, coordinated, owned -> owned.recoveryPointAgeMs() / MS_PER_SECOND);
         perMirror(Metric.RPO_USED, snapshot.rpoUsed(), Double::doubleValue);
         notSynced(snapshot);
+        readiness(snapshot);
         findings(snapshot);
         limited(snapshot);
         certificates(snapshot);
@@ -137,6 +138,17 @@ final class SnapshotGauges {
                 .forEach(owned -> owned.notSynced()
                         .forEach((reason, count) -> rows.add(row(Metric.NOT_SYNCED, count, owned.mirror(), reason))));
         replace(Metric.NOT_SYNCED, rows);
+    }
+
+    private void readiness(DaemonSnapshot snapshot) {
+        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        for (DaemonSnapshot.Ownership owned : snapshot.ownership()) {
+            if (owned.readiness().evaluated()) {
+                rows.add(row(Metric.READINESS_ITEMS, owned.readiness().open().size(), owned.mirror(), "open"));
+                rows.add(row(Metric.READINESS_ITEMS, owned.readiness().unknown().size(), owned.mirror(), "unknown"));
+            }
+        }
+        replace(Metric.READINESS_ITEMS, rows);
     }
 
     private void findings(DaemonSnapshot snapshot) {

@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.ReadinessSummary;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,8 @@ final class Samples {
                     new GroupFigures(250, 1_500),
                     List.of(new Finding(FindingCode.TOPIC_MISSING, "EXISTS_AT_DESTINATION", 1, List.of("t-new"), -1)),
                     1,
-                    2_500)),
+                    2_500,
+                    new ReadinessSummary(true, List.of("acls", "drill"), List.of()))),
             new FetchMemory(1_048_576, 134_217_728),
             new FetchPace.Status(16_000_000, Map.of("west", Map.of(FetchPace.Reason.CLIENTS, 2))),
             new BridgeHealth(true, true, ""),

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.operation.mirror;
+
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.operation.LiveSource;
+import io.kmirrord.cli.operation.Requests;
+import io.kmirrord.cli.operation.Snapshot;
+import io.kmirrord.cli.operation.SourceCheckRequest;
+import io.kmirrord.cli.plan.CheckPlan;
+import io.kmirrord.cli.plan.DefinitionLimits;
+import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.cli.report.CheckReport;
+import io.kmirrord.cli.report.MirrorReport;
+import io.kmirrord.cli.report.ReadinessReport;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.Health;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.assessment.ReadinessItem;
+import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.codec.ReadinessCodec;
+import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Has the daemons test the source while the coordinator evaluates the readiness for a disaster. For one thread; blocks. */
+record CheckRun(Invocation call, Destination destination, Duration timeout) {
+    CheckReport run(boolean strict) {
+        CheckPlan plan = destination.readToEnd(view -> CheckPlan.of(view, call.mirror()));
+        Collection<StateView.DesiredTopic> topics =
+                destination.read(view -> view.topics(call.mirror()).values());
+        boolean running = topics.stream().anyMatch(topic -> topic.state() != Desired.STOPPED);
+        Optional<Risk> obstacle = running ? unserved() : Optional.of(Risk.NO_TOPICS);
+        String id = call.stamp().operationId();
+        Requests requests = new Requests(call, destination, call.mirror(), timeout, true);
+        Waiter waiter = call.waiter(destination, timeout, "nothing was changed");
+        Optional<RecordKey.Request> request = obstacle.isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        requests.send(id + "-readiness", new DaemonRequest.ReadinessRequest(requests.expiresMs())));
+        CheckReport source =
+                new SourceCheckRequest(call, timeout, request.isEmpty()).run(destination, plan, id, topics.isEmpty());
+        Optional<RecordValue.Outcome> outcome =
+                request.map(key -> requests.await(waiter, Map.of(0, key), any -> true, Requests.Cleanup.PARTS)
+                        .get(0));
+
+        Map<Precaution, ReadinessItem> items = new EnumMap<>(Precaution.class);
+        for (Precaution item : Precaution.ofCoordinator()) {
+            items.put(
+                    item,
+                    outcome.map(done -> ReadinessCodec.decode(done.details(), item))
+                            .orElse(ReadinessItem.of(obstacle.orElse(Risk.NO_COORDINATOR))));
+        }
+        Optional<MirrorReport> described = running ? describe() : Optional.empty();
+        items.put(
+                Precaution.HEALTH,
+                described
+                        .map(CheckRun::health)
+                        .orElse(ReadinessItem.of(running ? Risk.HEALTH_UNKNOWN : Risk.NO_TOPICS)));
+        boolean outage = items.values().stream().anyMatch(item -> item.risk() == Risk.SOURCE_UNAVAILABLE);
+        Precaution.dismissed(plan.config()).forEach(item -> items.put(item, ReadinessItem.of(Risk.ACCEPTED)));
+        ReadinessReport readiness = ReadinessReport.of(call.mirror(), items, outage);
+        List<String> older = destination.read(view -> DefinitionLimits.daemonsWithout(
+                view, OffsetGaps.CAPABILITY, call.clock().millis()));
+        if (readiness.command() != null && !older.isEmpty()) {
+            call.note(
+                    "warning: before you apply the settings, upgrade the daemons on these nodes, which would stop replicating at an unknown setting: "
+                            + Texts.some(older));
+        }
+        return new CheckReport(call.mirror(), source.results(), readiness, strict);
+    }
+
+    private Optional<Risk> unserved() {
+        return new LiveSource(call)
+                .unserved(destination, DaemonRequest.ReadinessRequest.class)
+                .map(why ->
+                        why.cause() == SurveyResult.Cause.OLDER_DAEMON ? Risk.OLDER_COORDINATOR : Risk.NO_COORDINATOR);
+    }
+
+    /** The source check needs fewer permissions than this, so a failure must not end the command. */
+    private Optional<MirrorReport> describe() {
+        try {
+            return Snapshot.of(
+                            destination,
+                            Optional.of(call.mirror()),
+                            Patterns.parse(List.of()),
+                            call.heartbeats(destination))
+                    .stream()
+                    .findFirst();
+        } catch (CliException e) {
+            call.note("warning: the mirror's health cannot be read: " + e.detail());
+            return Optional.empty();
+        }
+    }
+
+    private static ReadinessItem health(MirrorReport mirror) {
+        List<Finding> findings = mirror.assessment().findings().stream()
+                .filter(finding -> finding.code().severity() != Health.UNKNOWN)
+                .toList();
+        if (findings.isEmpty()) {
+            return ReadinessItem.of(mirror.assessment().health() == Health.HEALTHY ? Risk.NONE : Risk.HEALTH_UNKNOWN);
+        }
+        Set<String> scope =
+                findings.stream().flatMap(finding -> finding.scope().stream()).collect(Collectors.toSet());
+        Stream<String> damaged = mirror.evidence().partitions().stream()
+                .filter(partition -> scope.contains(partition.topic())
+                        || scope.contains(partition.topic() + "-" + partition.partition()))
+                .map(PartitionEvidence::topic);
+        Stream<String> missing = findings.stream()
+                .filter(finding -> finding.code() == FindingCode.TOPIC_MISSING)
+                .flatMap(finding -> finding.scope().stream());
+        return ReadinessItem.of(
+                Risk.UNHEALTHY,
+                Stream.concat(damaged, missing).toList(),
+                findings.stream().map(finding -> finding.code().name()).toList());
+    }
+}

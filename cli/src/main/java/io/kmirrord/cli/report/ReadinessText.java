@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.report;
+
+import io.kmirrord.cli.report.ReadinessReport.Item;
+import io.kmirrord.statemachine.assessment.ReadinessItem;
+import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.settings.Printable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lays out a readiness report. Every open or unknown item keeps its line; remedies give way from the end if space is short. Pure. */
+record ReadinessText(String mirror, ReadinessReport report, boolean all) {
+    private static final int NAMES = 5;
+    private static final int STEPS = 3;
+
+    /** @param most lines, unless {@code all} is set */
+    List<String> lines(int most) {
+        // Items with the same cause share a line.
+        Map<List<Object>, List<Item>> causes = new LinkedHashMap<>();
+        report.items().stream()
+                .filter(Item::needsAttention)
+                .sorted(Comparator.comparing(Item::status))
+                .forEach(item -> causes.computeIfAbsent(
+                                List.of(item.risk(), item.topics(), item.others()), cause -> new ArrayList<>())
+                        .add(item));
+        List<List<Item>> groups = List.copyOf(causes.values());
+        int explained = groups.size();
+        while (!all && explained > 0 && layout(groups, explained).size() > most) {
+            explained--;
+        }
+        return layout(groups, explained).stream().map(Printable::line).toList();
+    }
+
+    private List<String> layout(List<List<Item>> groups, int explained) {
+        List<String> lines = new ArrayList<>(List.of("", headline()));
+        Set<ReadinessItem.Step> shown = new HashSet<>();
+        boolean shortened = explained < groups.size();
+        for (int index = 0; index < groups.size(); index++) {
+            Item item = groups.get(index).get(0);
+            lines.add("  " + words(groups.get(index)) + (item.status() == Risk.Status.UNKNOWN ? " (unknown): " : ": ")
+                    + item.risk() + affected(item));
+            if (index < explained && !item.remedy().isEmpty()) {
+                lines.add("    " + Character.toUpperCase(item.remedy().charAt(0))
+                        + item.remedy().substring(1) + ".");
+                shortened |= !all && item.steps().size() > STEPS;
+                item.steps().stream()
+                        .limit(all ? Long.MAX_VALUE : STEPS)
+                        .filter(shown::add)
+                        .forEach(step -> lines.add("      " + place(step.place()) + ": " + step.text()));
+            }
+        }
+        lines.add("");
+        if (shortened) {
+            lines.add("More steps: mirrorctl check " + mirror + " --all");
+        }
+        if (report.command() != null) {
+            lines.add("After the steps above, apply the settings for "
+                    + words(report.items().stream()
+                            .filter(item -> !item.settings().isEmpty())
+                            .toList()) + ", and check again:");
+            lines.add("  " + report.command());
+        }
+        if (with(Risk.Status.OPEN).stream()
+                .anyMatch(item -> !item.remedy().isEmpty() && !item.item().equals(Precaution.HEALTH.word()))) {
+            lines.add("To accept a risk: mirrorctl config " + mirror + " --set " + Precaution.DISMISSED + "="
+                    + with(Risk.Status.DISMISSED).stream()
+                            .map(item -> item.item() + ",")
+                            .collect(Collectors.joining()) + "ITEM");
+        }
+        if (!with(Risk.Status.DISMISSED).isEmpty()) {
+            lines.add("Dismissed: " + words(with(Risk.Status.DISMISSED)));
+        }
+        if ((all || report.ready()) && !with(Risk.Status.READY).isEmpty()) {
+            lines.add("Ready: " + words(with(Risk.Status.READY)));
+        }
+        lines.add(
+                "Not checked: client settings, passwords, backups of the state topic, and the source's profile of this cluster.");
+        return lines;
+    }
+
+    private String headline() {
+        String verdict = report.ready()
+                ? "Ready for a disaster: "
+                : with(Risk.Status.OPEN).isEmpty()
+                        ? "Readiness for a disaster is unknown: "
+                        : "Not ready for a disaster: ";
+        return verdict
+                + Stream.of(Risk.Status.values())
+                        .filter(status -> !with(status).isEmpty())
+                        .map(status -> with(status).size() + " " + status.name().toLowerCase(Locale.ROOT))
+                        .collect(Collectors.joining(", "));
+    }
+
+    private List<Item> with(Risk.Status status) {
+        return report.items().stream().filter(item -> item.status() == status).toList();
+    }
+
+    private String affected(Item item) {
+        String names = Stream.of(names(item.topics(), item.topicCount()), names(item.others(), item.otherCount()))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+        return names.isEmpty() ? "" : " (" + names + ")";
+    }
+
+    private String names(List<String> names, int count) {
+        List<String> shown = all ? names : names.stream().limit(NAMES).toList();
+        return String.join(", ", shown) + (count > shown.size() ? " and " + (count - shown.size()) + " more" : "");
+    }
+
+    private static String words(List<Item> items) {
+        return items.stream().map(Item::item).collect(Collectors.joining(", "));
+    }
+
+    private static String place(ReadinessItem.Place place) {
+        return switch (place) {
+            case SOURCE -> "on the source";
+            case DESTINATION -> "on the destination";
+            case PROFILE -> "add to the source profile on every host";
+        };
+    }
+}

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.FakeCluster.Run;
+import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.fake.Surveys;
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.Plural;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.assessment.ReadinessItem;
+import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.codec.ReadinessCodec;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.SourceProblem;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.OrderAdvice;
+import io.kmirrord.statetopic.PartitionProgress;
+import io.kmirrord.testkit.junit.Golden;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ReadinessCommandTest {
+    private final FakeCluster cluster = new FakeCluster();
+    private final Map<Precaution, ReadinessItem> items = new EnumMap<>(Precaution.class);
+    private final Map<String, String> damagedDetails = new HashMap<>();
+    private final Map<String, String> problems = new HashMap<>();
+
+    @BeforeEach
+    void healthyMirror() {
+        cluster.state.seed(Samples.mirror("west", ".*"));
+        Surveys.coordinate(cluster);
+        cluster.state.seed(Samples.heartbeat(2, 0));
+        topic("orders");
+        Precaution.ofCoordinator().forEach(item -> items.put(item, ReadinessItem.of(Risk.NONE)));
+        cluster.state.react(record -> {
+            if (!(record.key() instanceof RecordKey.Request key) || record.value() == null) {
+                return List.of();
+            }
+            Map<String, String> details = ReadinessCodec.encode(items);
+            details.putAll(damagedDetails);
+            return List.of(new StateRecord(
+                    new RecordKey.RequestOutcome("west", key.requestId()),
+                    record.value() instanceof DaemonRequest.ReadinessRequest
+                            ? new RecordValue.Outcome(true, "evaluated", 1, FakeCluster.NOW_MS, details)
+                            : new RecordValue.Outcome(
+                                    problems.isEmpty(),
+                                    Plural.of(cluster.topics.size(), "topic") + ", 3 brokers, cluster far",
+                                    1,
+                                    FakeCluster.NOW_MS,
+                                    problems)));
+        });
+    }
+
+    private void topic(String name) {
+        cluster.state.seed(Samples.desired("west", name, Desired.MIRRORING));
+        cluster.state.seed(Samples.state("west", name, 0, StateName.MIRRORING, 1));
+        cluster.topics.put(name, Samples.facts(name, 1));
+        PartitionProgress progress = Samples.progress("west", name, 0, 10, 10);
+        cluster.progress.put(new PartitionId("west", Samples.id(name), 0), progress);
+    }
+
+    private void tornTransactions(List<String> topics) {
+        items.put(
+                Precaution.TRANSACTIONS,
+                ReadinessItem.of(Risk.TORN_TRANSACTIONS, topics, List.of())
+                        .resolvedBy(List.of(), Map.of("consistent.failover", "true")));
+        items.put(Precaution.DRILL, ReadinessItem.of(Risk.NO_DRILL));
+    }
+
+    private String check(int exitCode, int strictExitCode) {
+        Run run = cluster.run("check", "west");
+        assertThat(run.exitCode()).as(run.toString()).isEqualTo(exitCode);
+        assertThat(run.out().lines().count() + run.err().lines().count())
+                .as(run.toString())
+                .isLessThanOrEqualTo(40);
+        assertThat(cluster.run("check", "west", "--strict").exitCode())
+                .as(run.toString())
+                .isEqualTo(strictExitCode);
+        return run.out();
+    }
+
+    @Test
+    void aHealthyMirror() throws IOException {
+        Golden.check("check-healthy.txt", check(ExitCode.OK, ExitCode.OK));
+    }
+
+    @Test
+    void aDeadSourceGetsNoAdviceToChangeAnything() throws IOException {
+        problems.put(
+                "connection",
+                new SourceProblem(
+                                "cannot connect to west-source:9092: Connection refused",
+                                FailureCode.SOURCE_UNREACHABLE.remedy())
+                        .stored());
+        cluster.progress.clear();
+        tornTransactions(List.of("orders"));
+        Stream.of(
+                        Precaution.ACLS,
+                        Precaution.USERS,
+                        Precaution.OFFSET_GAP,
+                        Precaution.MIN_ISR,
+                        Precaution.QUOTAS,
+                        Precaution.FAILBACK,
+                        Precaution.SWITCHOVER)
+                .forEach(item -> items.put(item, ReadinessItem.of(Risk.SOURCE_UNAVAILABLE)));
+        String out = check(ExitCode.PARTIAL, ExitCode.PARTIAL);
+        assertThat(out).containsOnlyOnce("Connection refused").doesNotContain("mirrorctl config", "--drill");
+        Golden.check("check-dead-source.txt", out);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 1_000})
+    void damagedTopics(int count) throws IOException {
+        List<String> topics =
+                IntStream.range(0, count).mapToObj("t-%03d"::formatted).toList();
+        topics.forEach(this::topic);
+        cluster.topics.remove(topics.get(0));
+        topics.stream()
+                .skip(1)
+                .forEach(name ->
+                        cluster.state.seed(Samples.failed("west", name, 0, FailureCode.SOURCE_DIVERGED, 1, -1)));
+        tornTransactions(topics.subList(1, count));
+        items.put(
+                Precaution.MIN_ISR,
+                ReadinessItem.of(Risk.LOWER_MIN_ISR, topics.subList(1, count), List.of())
+                        .resolvedBy(List.of(), Map.of("topic.config.min.insync.replicas", "2")));
+        Golden.check("check-" + count + "-damaged.txt", check(ExitCode.OK, ExitCode.PARTIAL));
+        assertThat(cluster.run("check", "west", "--all").out()).contains(topics);
+    }
+
+    @Test
+    void everyItemKeepsItsLineOnAFullScreen() {
+        cluster.brokers = IntStream.rangeClosed(1, 50).boxed().collect(Collectors.toSet());
+        items.replaceAll((item, ready) -> ReadinessItem.of(Risk.USERS_MISSING, List.of(), List.of(item + "\n"))
+                .resolvedBy(List.of(new ReadinessItem.Step(ReadinessItem.Place.SOURCE, "step of " + item)), Map.of()));
+        assertThat(check(ExitCode.OK, ExitCode.PARTIAL))
+                .contains(Stream.of(Precaution.values())
+                        .map(item -> "  " + item.word() + ": ")
+                        .toList())
+                .contains("More steps", "44 more results");
+        assertThat(cluster.run("check", "west", "--all").out()).contains("step of DRILL");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "null", "{}", "[", "{\"risk\":\"NONE\"}", "{\"risk\":\"OF_A_LATER_RELEASE\"}"})
+    void anUnreadableItemIsUnknown(String stored) {
+        damagedDetails.put("users", stored);
+        assertThat(check(ExitCode.OK, ExitCode.PARTIAL)).contains("users (unknown)", "1 unknown, 14 ready");
+    }
+
+    @Test
+    void itemsAreDismissedOnceEveryDaemonKnowsTheSetting() {
+        items.put(Precaution.DRILL, ReadinessItem.of(Risk.NO_DRILL));
+        assertThat(cluster.run("config", "west", "--set", "check.dismissed=drill")
+                        .err())
+                .contains("would stop replicating: 2");
+        cluster.brokers = Set.of(1);
+        cluster.state.seed(new StateRecord(new RecordKey.Heartbeat(2), null));
+        assertThat(cluster.run("config", "west", "--set", "check.dismissed=dril")
+                        .err())
+                .contains("'dril'; accepted: one or more of health,");
+        cluster.run("config", "west", "--set", "check.dismissed=drill");
+        assertThat(check(ExitCode.OK, ExitCode.OK)).contains("Dismissed: drill");
+    }
+
+    @Test
+    void aProblemOfTheSourceDoesNotHideTheOrderBeforeTheFirstStart() {
+        cluster.state.seed(new StateRecord(
+                Samples.desired("west", "orders", Desired.MIRRORING).key(), null));
+        problems.put("topic __transaction_state", "missing\ncreate it");
+        problems.put(OrderAdvice.DETAIL, "declare an order");
+        Run run = cluster.run("check", "west");
+        assertThat(run.out())
+                .contains("__transaction_state", "no running topic")
+                .doesNotContain("declare an order");
+        assertThat(run.err()).contains("warning: declare an order");
+    }
+}

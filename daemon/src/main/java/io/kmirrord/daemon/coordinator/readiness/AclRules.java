@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.readiness;
+
+import io.kmirrord.daemon.source.profile.SourcePolicy;
+import io.kmirrord.statemachine.assessment.ReadinessItem;
+import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
+import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
+import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.AclSettings;
+import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statetopic.AclScope;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+
+/**
+ * Finds the ACLs that the mirror's applications have only on the source, and the narrowest sync that adds them. An application is a
+ * principal with an ACL on one of the mirror's topics. Blocks.
+ */
+record AclRules(Reads reads) {
+    private static final String ANY = "*";
+    private static final String EVERYONE = "User:*";
+
+    /** Names that a rule and a properties file can hold without a backslash. */
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9 ._:@=,/*+$-]+");
+
+    ReadinessItem acls() {
+        Optional<Set<AclBinding>> source = reads.acls(Place.SOURCE);
+        Optional<Set<AclBinding>> local = reads.acls(Place.DESTINATION);
+        TopicNames names = reads.facts.settings().topicNames();
+        NavigableMap<String, String> topics = new TreeMap<>();
+        reads.facts.running().forEach(topic -> topics.put(names.source(topic).orElse(topic), topic));
+        List<AclBinding> needed = ofApplications(source.orElse(Set.of()), topics);
+        if (local.isEmpty()) {
+            return item(Risk.NO_AUTHORIZER, needed, topics);
+        }
+        if (needed.isEmpty() || names.hasPrefix()) {
+            return ReadinessItem.of(Risk.ACLS_NOT_COMPARABLE);
+        }
+        AclSettings settings = reads.facts.settings().acls();
+        AclScope notExcluded = new AclScope(new AclSettings(false, List.of(), settings.excludes(), 0).declaredOrAll());
+        List<AclBinding> missing = needed.stream()
+                .filter(notExcluded::means)
+                .filter(acl -> !local.get().contains(acl))
+                .toList();
+        AclScope scope = new AclScope(settings);
+        SourcePolicy policy = reads.sourceAdmin().acls().policy();
+        List<AclBinding> unsynced = missing.stream()
+                .filter(acl -> !settings.enabled() || !scope.means(acl) || !policy.allows(acl))
+                .toList();
+        List<AclBinding> syncable =
+                unsynced.stream().filter(AclRules::isSyncable).toList();
+        if (syncable.isEmpty()) {
+            return item(unsynced.isEmpty() ? Risk.ACLS_MISSING : Risk.ACLS_MANUAL, missing, topics);
+        }
+        String rules = rules(syncable, source.orElseThrow());
+        List<Step> steps = new ArrayList<>();
+        if (!syncable.stream().allMatch(policy::allows)) {
+            steps.add(new Step(Place.PROFILE, "acls.allowed=" + rules));
+        }
+        Map<String, String> changes = new TreeMap<>();
+        if (!settings.enabled()) {
+            changes.put("acls.sync.enabled", "true");
+        }
+        if (!syncable.stream().allMatch(scope::means)) {
+            changes.put(
+                    "acls.include",
+                    settings.includes().isEmpty() ? rules : reads.facts.config().get("acls.include") + "," + rules);
+        }
+        if (changes.isEmpty() || !mayAllowEveryone()) {
+            return item(Risk.ACLS_NOT_SYNCED, missing, topics).resolvedBy(steps, changes);
+        }
+        StringBuilder command = new StringBuilder("mirrorctl config " + reads.calls.mirror());
+        changes.forEach((key, value) -> command.append(" --set ").append(ToolCommands.word(key + "=" + value)));
+        steps.add(new Step(Place.DESTINATION, command.toString()));
+        return item(Risk.ACLS_MAY_LOCK_OUT, missing, topics).resolvedBy(steps, Map.of());
+    }
+
+    /** The first ACL on a resource would then lock out the daemons. Kafka shows that this config is set, but hides its value. */
+    private boolean mayAllowEveryone() {
+        return Reads.optional(reads::brokers)
+                .map(brokers -> brokers.values().stream()
+                        .anyMatch(configs -> configs.containsKey("allow.everyone.if.no.acl.found")))
+                .orElse(true);
+    }
+
+    private List<AclBinding> ofApplications(Set<AclBinding> source, NavigableMap<String, String> topics) {
+        Set<String> principals = principals(
+                source.stream().filter(acl -> !matching(acl.pattern(), topics).isEmpty()));
+        // Mirrors, daemons and operators do not move, and each of them is allowed to read the state topic.
+        principals.removeAll(principals(source.stream()
+                .filter(acl -> isAllow(acl)
+                        && acl.pattern().name().equals(reads.calls.parts().stateTopic()))));
+        reads.principal(Place.SOURCE).ifPresent(principals::remove);
+        principals.add(EVERYONE);
+        return source.stream()
+                .filter(acl -> principals.contains(acl.entry().principal()))
+                .filter(acl -> acl.pattern().resourceType() == ResourceType.GROUP
+                        || acl.pattern().resourceType() == ResourceType.TRANSACTIONAL_ID
+                        || !matching(acl.pattern(), topics).isEmpty())
+                .toList();
+    }
+
+    private static ReadinessItem item(Risk risk, List<AclBinding> acls, NavigableMap<String, String> topics) {
+        return ReadinessItem.ifAny(
+                risk,
+                acls.stream()
+                        .map(AclBinding::pattern)
+                        .distinct()
+                        .flatMap(pattern -> matching(pattern, topics).stream())
+                        .toList(),
+                principals(acls.stream()));
+    }
+
+    /** @param topics the destination's names by the source's */
+    private static Collection<String> matching(ResourcePattern pattern, NavigableMap<String, String> topics) {
+        String name = pattern.name();
+        if (pattern.resourceType() != ResourceType.TOPIC) {
+            return List.of();
+        }
+        if (pattern.patternType() == PatternType.PREFIXED) {
+            return topics.subMap(name, name + Character.MAX_VALUE).values();
+        }
+        return name.equals(ANY)
+                ? topics.values()
+                : topics.subMap(name, true, name, true).values();
+    }
+
+    private static boolean isSyncable(AclBinding acl) {
+        boolean allTopics = acl.pattern().resourceType() == ResourceType.TOPIC
+                && acl.pattern().name().equals(ANY);
+        return !(allTopics && isAllow(acl))
+                && PLAIN.matcher(acl.pattern().name()).matches()
+                && PLAIN.matcher(acl.entry().principal()).matches();
+    }
+
+    /** Selects the principals' DENYs too, without which an ALLOW would grant more than on the source. */
+    private static String rules(List<AclBinding> acls, Set<AclBinding> source) {
+        List<String> rules = new ArrayList<>();
+        for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)) {
+            List<AclBinding> ofType = acls.stream()
+                    .filter(acl -> acl.pattern().resourceType() == type)
+                    .toList();
+            if (ofType.isEmpty()) {
+                continue;
+            }
+            String word = type.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            Set<String> principals = principals(ofType.stream());
+            String names = ofType.stream()
+                    .filter(AclRules::isAllow)
+                    .map(AclBinding::pattern)
+                    .map(pattern ->
+                            escaped(pattern.name()) + (pattern.patternType() == PatternType.PREFIXED ? ".*" : ""))
+                    .distinct()
+                    .sorted()
+                    .collect(Collectors.joining("|"));
+            if (!names.isEmpty()) {
+                rules.add(word + ";" + names + ";*;*;" + anyOf(principals));
+            }
+            Set<String> denied =
+                    principals(source.stream().filter(acl -> acl.pattern().resourceType() == type && !isAllow(acl)));
+            if (!principals.contains(EVERYONE)) {
+                denied.removeIf(principal -> !principals.contains(principal) && !principal.equals(EVERYONE));
+            }
+            if (!denied.isEmpty()) {
+                rules.add(word + ";*;*;deny;" + (principals.contains(EVERYONE) ? ANY : anyOf(denied)));
+            }
+        }
+        return String.join(",", rules);
+    }
+
+    private static String anyOf(Set<String> principals) {
+        return principals.stream().map(AclRules::escaped).collect(Collectors.joining("|"));
+    }
+
+    private static String escaped(String name) {
+        return name.replaceAll("[.*+$]", "[$0]");
+    }
+
+    private static boolean isAllow(AclBinding acl) {
+        return acl.entry().permissionType() == AclPermissionType.ALLOW;
+    }
+
+    private static Set<String> principals(Stream<AclBinding> acls) {
+        return acls.map(acl -> acl.entry().principal()).collect(Collectors.toCollection(TreeSet::new));
+    }
+}

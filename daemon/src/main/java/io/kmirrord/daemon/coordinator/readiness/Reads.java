@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.readiness;
+
+import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.job.SourceSite;
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.source.SourceAdmin;
+import io.kmirrord.daemon.sync.SourceClosedException;
+import io.kmirrord.daemon.sync.acls.AclAnswer;
+import io.kmirrord.daemon.sync.acls.AclRefusal;
+import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.sync.diff.Reading;
+import io.kmirrord.protocol.ClusterMetadata;
+import io.kmirrord.statemachine.assessment.ReadinessItem;
+import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
+import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
+import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statetopic.kafka.Problems;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads both clusters for one evaluation. A request is sent when an item first needs it, and at most once. Every method returns by the
+ * deadline, or throws {@link MissingEvidenceException}. Thread-safe; blocks.
+ */
+final class Reads {
+    private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
+
+    /** The permission that a request needs. */
+    enum Permission {
+        CLUSTER("DESCRIBE on the cluster", "--operation Describe --cluster"),
+        CLUSTER_CONFIGS("DESCRIBE_CONFIGS on the cluster", "--operation DescribeConfigs --cluster"),
+        TOPICS("READ and DESCRIBE_CONFIGS on the topics", ""),
+        GROUPS("DESCRIBE on the groups", "");
+
+        private final String text;
+        private final String options;
+
+        Permission(String text, String options) {
+            this.text = text;
+            this.options = options;
+        }
+    }
+
+    private record Source(SourceAdmin admin, ClusterMetadata metadata) {}
+
+    /** A result that several items share, including its failure. */
+    static final class Once<T> {
+        private @Nullable T value;
+        private @Nullable MissingEvidenceException failure;
+
+        synchronized T get(Supplier<T> read) {
+            if (failure != null) {
+                throw failure;
+            }
+            try {
+                if (value == null) {
+                    value = read.get();
+                }
+                return value;
+            } catch (MissingEvidenceException e) {
+                failure = e;
+                throw e;
+            }
+        }
+    }
+
+    final MirrorCalls calls;
+    final ReadinessFacts facts;
+    private final long deadlineNanos;
+    private final Once<Source> source = new Once<>();
+    private final Once<Map<String, DestinationAccess.Topic>> topics = new Once<>();
+    private final Once<Map<String, ConfigAnswer>> configs = new Once<>();
+    private final Once<Map<Integer, Map<String, String>>> brokers = new Once<>();
+    private final Once<Optional<Set<AclBinding>>> sourceAcls = new Once<>();
+    private final Once<Optional<Set<AclBinding>>> destinationAcls = new Once<>();
+    private final Once<Optional<SourceSite>> site = new Once<>();
+
+    Reads(MirrorCalls calls, ReadinessFacts facts, Duration limit) {
+        this.calls = calls;
+        this.facts = facts;
+        this.deadlineNanos = System.nanoTime() + limit.toNanos();
+    }
+
+    /** Returns a result that only adds detail to an item; empty if it cannot be read. */
+    static <T> Optional<T> optional(Supplier<T> read) {
+        try {
+            return Optional.of(read.get());
+        } catch (MissingEvidenceException e) {
+            return Optional.empty();
+        }
+    }
+
+    Duration left() {
+        return Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()));
+    }
+
+    /** An unreachable source may use up only half of the time, because some items continue without it. */
+    private Source connected() {
+        return source.get(() -> {
+            Reading<Source> read = Reading.of(
+                    () -> Calls.again(
+                            SourceClosedException.class,
+                            () -> new Source(
+                                    calls.source().admin(),
+                                    calls.source().allTopics().answer())),
+                    left().dividedBy(2));
+            if (read.value() == null) {
+                LOG.debug("mirror {}: the readiness report cannot use the source", calls.mirror(), read.problem());
+                throw new MissingEvidenceException(Risk.SOURCE_UNAVAILABLE);
+            }
+            return read.value();
+        });
+    }
+
+    SourceAdmin sourceAdmin() {
+        return connected().admin();
+    }
+
+    ClusterMetadata sourceMetadata() {
+        return connected().metadata();
+    }
+
+    <T> T source(Permission permission, Function<SourceAdmin, CompletableFuture<T>> request) {
+        SourceAdmin admin = sourceAdmin();
+        return read(Place.SOURCE, permission, () -> request.apply(admin));
+    }
+
+    <T> T destination(Permission permission, Function<CoordinatorParts, CompletableFuture<T>> request) {
+        return read(Place.DESTINATION, permission, () -> request.apply(calls.parts()));
+    }
+
+    private <T> T read(Place place, Permission permission, Supplier<CompletableFuture<T>> request) {
+        try {
+            return Calls.await(() -> request.get().copy().orTimeout(left().toNanos(), TimeUnit.NANOSECONDS));
+        } catch (NoAnswerException e) {
+            if (e.reason() instanceof AuthorizationException) {
+                throw denied(place, permission);
+            }
+            if (place == Place.SOURCE && e.reason() instanceof UnsupportedVersionException) {
+                throw new MissingEvidenceException(Risk.SOURCE_TOO_OLD);
+            }
+            throw failed(place, Problems.text(e.reason()));
+        }
+    }
+
+    MissingEvidenceException failed(Place place, String why) {
+        LOG.info(
+                "mirror {}: the readiness report lacks a response from the {}: {}",
+                calls.mirror(),
+                place.name().toLowerCase(Locale.ROOT),
+                Printable.shortLine(why));
+        return new MissingEvidenceException(place == Place.SOURCE ? Risk.SOURCE_UNREAD : Risk.DESTINATION_UNREAD);
+    }
+
+    MissingEvidenceException denied(Place place, Permission permission) {
+        List<Step> grant = principal(place)
+                .filter(name -> !permission.options.isEmpty())
+                .map(name -> ToolCommands.grant(place, name, permission.options))
+                .stream()
+                .toList();
+        return new MissingEvidenceException(ReadinessItem.of(
+                        place == Place.SOURCE ? Risk.SOURCE_DENIED : Risk.DESTINATION_DENIED,
+                        List.of(),
+                        List.of(permission.text))
+                .resolvedBy(grant, Map.of()));
+    }
+
+    /** Returns the daemon's principal on a cluster, if its credentials show it. */
+    Optional<String> principal(Place place) {
+        return place == Place.SOURCE
+                ? sourceAdmin().accounts().ownUser().map(user -> "User:" + user)
+                : Optional.of(calls.parts().writer().principal()).filter(name -> name.startsWith("User:"));
+    }
+
+    /** Returns the running topics that the destination has. */
+    Map<String, DestinationAccess.Topic> topics() {
+        return topics.get(() ->
+                destination(Permission.TOPICS, parts -> parts.destination().topics(facts.running())));
+    }
+
+    /** Returns the configs of a running topic on the destination; empty if only this topic cannot be read. */
+    Optional<TopicConfigs> configs(String topic) {
+        return Optional.ofNullable(configs.get(() -> destination(
+                                Permission.TOPICS, parts -> parts.configs().read(facts.running())))
+                        .get(topic))
+                .map(ConfigAnswer::configs);
+    }
+
+    /** Returns the configs of the destination's brokers; those of a fenced broker are empty. */
+    Map<Integer, Map<String, String>> brokers() {
+        return brokers.get(() -> {
+            DestinationAccess.Nodes nodes =
+                    destination(Permission.CLUSTER, parts -> parts.destination().nodes());
+            Map<Integer, Map<String, String>> found = new TreeMap<>();
+            for (int broker : nodes.brokers()) {
+                found.put(
+                        broker,
+                        nodes.fenced().contains(broker)
+                                ? Map.of()
+                                : destination(
+                                        Permission.CLUSTER_CONFIGS,
+                                        parts -> parts.destination().brokerConfigs(broker)));
+            }
+            return found;
+        });
+    }
+
+    /** Returns all ACLs of a cluster; empty if it has no authorizer. */
+    Optional<Set<AclBinding>> acls(Place place) {
+        return place == Place.SOURCE
+                ? sourceAcls.get(() -> listed(
+                        place,
+                        source(Permission.CLUSTER, admin -> admin.acls().acls().read())))
+                : destinationAcls.get(() -> listed(
+                        place,
+                        destination(Permission.CLUSTER, parts -> parts.acls().read())));
+    }
+
+    private Optional<Set<AclBinding>> listed(Place place, AclAnswer answer) {
+        AclRefusal refusal = answer.refusal();
+        if (refusal != null && refusal.kind() != AclRefusal.Kind.NO_AUTHORIZER) {
+            throw refusal.kind() == AclRefusal.Kind.DENIED
+                    ? denied(place, Permission.CLUSTER)
+                    : failed(place, refusal.text());
+        }
+        return Optional.ofNullable(answer.acls());
+    }
+
+    /** Returns kmirrord on the source; empty if the source has no state topic. */
+    Optional<SourceSite> site() {
+        return site.get(
+                () -> source(Permission.TOPICS, admin -> calls.parts().source().site(calls.mirror())));
+    }
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.readiness;
+
+import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
+import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
+
+/** Writes commands of Kafka's tools for a POSIX shell. The names in them come from the source, so each is quoted as needed. Pure. */
+final class ToolCommands {
+    private ToolCommands() {}
+
+    static Step grant(Place place, String principal, String options) {
+        return new Step(place, "kafka-acls.sh --add --allow-principal " + word(principal) + " " + options);
+    }
+
+    static Step configure(String config, String entity) {
+        return new Step(Place.DESTINATION, "kafka-configs.sh --alter " + entity + " --add-config " + word(config));
+    }
+
+    static String word(String text) {
+        return text.matches("[A-Za-z0-9._,:=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.readiness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.coordinator.job.SourceSite;
+import io.kmirrord.daemon.fake.FakeAcls;
+import io.kmirrord.daemon.fake.FakeAdmin;
+import io.kmirrord.daemon.sync.acls.AclRefusal;
+import io.kmirrord.daemon.sync.groups.CommittedOffset;
+import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.ReadinessItem;
+import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.codec.ReadinessCodec;
+import io.kmirrord.statemachine.settings.AclRule;
+import io.kmirrord.statemachine.settings.AclSettings;
+import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.ReadinessSummary;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statetopic.AclScope;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class ReadinessJobTest {
+    private final CoordinatorFixture site = new CoordinatorFixture();
+    private final FakeAdmin source = site.source.admin();
+    private final ReadinessJob job = new ReadinessJob(site.calls());
+    private final Map<String, String> config = new HashMap<>();
+    private Map<String, String> details = Map.of();
+
+    @BeforeEach
+    void mirror() {
+        set(Map.of());
+        site.destination.nodes(Set.of(1, 2, 3), Set.of(1));
+        site.destination.brokerConfig("auto.create.topics.enable", "true");
+        topic("orders", Desired.MIRRORING);
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    private UUID topic(String name, Desired desired) {
+        UUID id = UUID.randomUUID();
+        site.source.topic(name, id, 0);
+        site.source.replicas(name, List.of(1, 2, 3));
+        site.destination.topic(name, id, 1);
+        site.states.desired("m", name, id, 1_000, 0, desired);
+        return id;
+    }
+
+    private void set(Map<String, String> settings) {
+        config.putAll(settings);
+        site.states.configure("m", "source", config, List.of(".*"));
+    }
+
+    private void evaluate(long timeoutMs) {
+        job.serve(new RecordKey.Request("m", "r"), new DaemonRequest.ReadinessRequest(site.clock.get() + timeoutMs));
+        details = site.topic
+                .read(view -> view.get(new RecordKey.RequestOutcome("m", "r")))
+                .join()
+                .map(RecordValue.Outcome.class::cast)
+                .orElseThrow()
+                .details();
+    }
+
+    private ReadinessItem expect(Precaution precaution, Risk risk, String... topics) {
+        evaluate(60_000);
+        ReadinessItem item = ReadinessCodec.decode(details, precaution);
+        assertThat(item.risk()).isEqualTo(risk);
+        assertThat(item.topics().names()).containsExactly(topics);
+        return item;
+    }
+
+    @Test
+    void transactionsStayOpenAfterTheirProducerHasExpired() {
+        topic("plain", Desired.MIRRORING);
+        expect(Precaution.TRANSACTIONS, Risk.NONE);
+        site.destination.delete("plain");
+        expect(Precaution.TRANSACTIONS, Risk.DESTINATION_UNREAD, "plain");
+        site.destination.transactions("orders");
+        expect(Precaution.TRANSACTIONS, Risk.TORN_TRANSACTIONS, "orders");
+        site.destination.transactions();
+        set(expect(Precaution.TRANSACTIONS, Risk.TORN_TRANSACTIONS, "orders").settings());
+        expect(Precaution.TRANSACTIONS, Risk.NONE);
+    }
+
+    @Test
+    void anOrderMustIncludeLaterTopics() {
+        topic("connect-offsets", Desired.MIRRORING);
+        set(expect(Precaution.ORDER, Risk.NO_ORDER, "connect-offsets").settings());
+        expect(Precaution.ORDER, Risk.NONE);
+        topic("_schemas", Desired.MIRRORING);
+        expect(Precaution.ORDER, Risk.ORDER_INCOMPLETE, "_schemas");
+    }
+
+    @Test
+    void aDeadSourceHidesNothingAndMakesNothingReady() {
+        topic("connect-offsets", Desired.MIRRORING);
+        site.destination.transactions("orders");
+        site.source.fail(new IllegalStateException("down"));
+        expect(Precaution.USERS, Risk.SOURCE_UNAVAILABLE);
+        assertThat(job.summary().open()).containsExactly("transactions", "order", "auto-create", "drill");
+        assertThat(job.summary().unknown())
+                .containsExactly("acls", "users", "offset-gap", "min-isr", "quotas", "failback", "switchover");
+    }
+
+    @Test
+    void aRequestWithoutAResponseAffectsOnlyItsItems() {
+        source.fakeAccounts().fallSilent();
+        evaluate(8_000);
+        assertThat(Precaution.ofCoordinator())
+                .filteredOn(item -> ReadinessCodec.decode(details, item).risk() == Risk.SOURCE_UNREAD)
+                .containsExactly(Precaution.USERS, Precaution.QUOTAS);
+        assertThat(job.summary().open()).contains("failback", "drill");
+    }
+
+    @Test
+    void theSuggestedSyncSelectsOnlyTheApplicationsAndTheirDenials() {
+        String app = "User:CN=a.b,OU=c";
+        AclBinding[] own = {
+            FakeAcls.read("orders", app),
+            FakeAcls.acl(ResourceType.GROUP, "*", app, AclOperation.READ, AclPermissionType.ALLOW),
+            FakeAcls.acl(ResourceType.GROUP, "secret", "User:*", AclOperation.READ, AclPermissionType.DENY)
+        };
+        AclBinding[] others = {
+            FakeAcls.read("orders", "User:mirror"),
+            FakeAcls.read("other", app),
+            FakeAcls.read("orders", "User:daemon"),
+            FakeAcls.read("__mirror_state", "User:daemon"),
+            FakeAcls.acl(ResourceType.GROUP, "*", "User:CN=axb,OU=c", AclOperation.READ, AclPermissionType.ALLOW)
+        };
+        source.fakeAcls().put(own);
+        source.fakeAcls().put(others);
+        set(expect(Precaution.ACLS, Risk.ACLS_NOT_SYNCED, "orders").settings());
+        AclScope scope = new AclScope(
+                new AclSettings(true, AclRule.list(config.getOrDefault("acls.include", "")), List.of(), 0));
+        assertThat(source.fakeAcls().present()).filteredOn(scope::means).containsExactlyInAnyOrder(own);
+        expect(Precaution.ACLS, Risk.ACLS_MISSING, "orders");
+        site.acls.put(own);
+        expect(Precaution.ACLS, Risk.NONE);
+    }
+
+    @Test
+    void aSyncThatCouldDoHarmIsNotInTheCommand() {
+        source.fakeAcls().put(FakeAcls.read("*", "User:app"), FakeAcls.read("orders", "User:x,topic;*;*;*;*"));
+        assertThat(expect(Precaution.ACLS, Risk.ACLS_MANUAL, "orders").settings())
+                .isEmpty();
+        source.fakeAcls().put(FakeAcls.read("orders", "User:app"));
+        site.destination.brokerConfig("allow.everyone.if.no.acl.found", "");
+        assertThat(expect(Precaution.ACLS, Risk.ACLS_MAY_LOCK_OUT, "orders").settings())
+                .isEmpty();
+        site.acls.refuse(new AclRefusal(AclRefusal.Kind.NO_AUTHORIZER, "none"));
+        expect(Precaution.ACLS, Risk.NO_AUTHORIZER, "orders");
+        source.fakeAcls().refuse(new AclRefusal(AclRefusal.Kind.DENIED, "denied"));
+        expect(Precaution.ACLS, Risk.SOURCE_DENIED);
+    }
+
+    @Test
+    void accountsAreCreatedByQuotedCommands() {
+        source.fakeAccounts().user("mirror", "SCRAM-SHA-512");
+        source.fakeAccounts().user("o'neil; ls", "SCRAM-SHA-512");
+        assertThat(expect(Precaution.USERS, Risk.USERS_MISSING).steps())
+                .extracting(ReadinessItem.Step::text)
+                .containsExactly(
+                        "kafka-configs.sh --alter --user 'o'\\''neil; ls' --add-config 'SCRAM-SHA-512=[password=PASSWORD]'");
+        source.fakeAccounts().quota("user=CN=a,OU=b,client-id=<default>", "producer_byte_rate", 1e7);
+        assertThat(expect(Precaution.QUOTAS, Risk.QUOTAS_MISSING).steps())
+                .extracting(ReadinessItem.Step::text)
+                .containsExactly(
+                        "kafka-configs.sh --alter --user CN=a,OU=b --client-defaults --add-config producer_byte_rate=10000000");
+        source.fakeAccounts().failQuotas(new ClusterAuthorizationException("denied"));
+        expect(Precaution.QUOTAS, Risk.SOURCE_DENIED);
+        set(Map.of(Precaution.DISMISSED, "quotas, drill"));
+        expect(Precaution.QUOTAS, Risk.ACCEPTED);
+        assertThat(job.summary().open()).contains("users").doesNotContain("drill");
+    }
+
+    @Test
+    void aSuggestedGapComesWithItsSideEffects() {
+        topic("app-store-changelog", Desired.MIRRORING);
+        site.configs.set("orders", "cleanup.policy", "compact");
+        expect(Precaution.OFFSET_GAP, Risk.EXTERNAL_OFFSETS);
+        expect(Precaution.STATE_LOGS, Risk.NONE);
+        expect(Precaution.CHANGELOGS, Risk.NONE);
+        source.fake().commit("flink", new TopicPartition("orders", 0), new CommittedOffset(1, 0, ""));
+        expect(Precaution.CHANGELOGS, Risk.IDLE_CHANGELOGS, "app-store-changelog");
+        set(expect(Precaution.OFFSET_GAP, Risk.REUSED_OFFSETS, "orders").settings());
+        expect(Precaution.OFFSET_GAP, Risk.NONE);
+        expect(Precaution.STATE_LOGS, Risk.STATE_LOG_WITHOUT_GAP, "orders");
+        set(Map.of("unmarked.topics", "orders"));
+        expect(Precaution.STATE_LOGS, Risk.NONE);
+    }
+
+    @Test
+    void aGroupOnBothClustersIsOpenUntilItIsExcluded() {
+        site.groups.kind("both", GroupList.Kind.ACTIVE);
+        expect(Precaution.GROUPS, Risk.NONE);
+        source.fake().commit("both", new TopicPartition("orders", 0), new CommittedOffset(1, 0, ""));
+        expect(Precaution.GROUPS, Risk.GROUP_ON_BOTH, "orders");
+        set(Map.of("groups.exclude", "both"));
+        expect(Precaution.GROUPS, Risk.NONE);
+    }
+
+    @Test
+    void theMinimumIsrIsRaisedOnlyWithAReplicaToSpare() {
+        expect(Precaution.MIN_ISR, Risk.NONE);
+        source.fakeConfigs().inherit("min.insync.replicas", "2");
+        assertThat(expect(Precaution.MIN_ISR, Risk.LOWER_MIN_ISR, "orders").settings())
+                .containsEntry("topic.config.min.insync.replicas", "2");
+        site.destination.topic(new DestinationAccess.Topic(
+                "orders",
+                UUID.randomUUID(),
+                List.of(new DestinationAccess.Partition(0, 1, List.of(1, 2, 3), List.of(1, 2)))));
+        assertThat(expect(Precaution.MIN_ISR, Risk.MIN_ISR_NOT_RAISABLE, "orders")
+                        .settings())
+                .isEmpty();
+    }
+
+    @Test
+    void anAbsentBrokerLeavesAutomaticCreationUnknown() {
+        site.destination.brokerConfig("auto.create.topics.enable", "false");
+        expect(Precaution.AUTO_CREATE, Risk.NONE);
+        site.destination.down(Set.of(3), Set.of());
+        assertThat(expect(Precaution.AUTO_CREATE, Risk.DESTINATION_UNREAD)
+                        .others()
+                        .names())
+                .containsExactly("broker 3");
+    }
+
+    @Test
+    void theWayBackNeedsTheSourcesDaemonsAndTopics() {
+        site.source.brokers(1);
+        expect(Precaution.FAILBACK, Risk.NO_SOURCE_STATE);
+        Map<Integer, RecordValue.Heartbeat> daemons =
+                Map.of(1, new RecordValue.Heartbeat(1, "h", "1", true, site.clock.get()));
+        site.source.install(new SourceSite(daemons, Set.of()));
+        expect(Precaution.SWITCHOVER, Risk.NONE);
+        site.clock.addAndGet(Duration.ofMinutes(3).toMillis());
+        expect(Precaution.SWITCHOVER, Risk.SOURCE_DAEMONS_DOWN);
+        topic("old", Desired.STOPPED);
+        expect(Precaution.SWITCHOVER, Risk.STOPPED_TOPICS, "old");
+        site.source.install(new SourceSite(daemons, Set.of(topic("chained", Desired.MIRRORING))));
+        expect(Precaution.SWITCHOVER, Risk.CHAINED_TOPICS, "chained");
+        set(Map.of("topic.prefix", "west."));
+        expect(Precaution.SWITCHOVER, Risk.RENAMED_TOPICS);
+    }
+
+    @Test
+    void theDrillOfADeletedMirrorDoesNotCount() {
+        site.topic.put(
+                new RecordKey.Operation("m", "a"), new RecordValue.Operation("end-drill", List.of(), "u", "h", "1", 1));
+        expect(Precaution.DRILL, Risk.NONE);
+        site.topic.put(
+                new RecordKey.Operation("m", "b"), new RecordValue.Operation("delete", List.of(), "u", "h", "1", 2));
+        expect(Precaution.DRILL, Risk.NO_DRILL);
+    }
+
+    @Test
+    void aQuietMirrorQueriesItsSourceFourTimesAnHour() {
+        List<Long> minutes = new CopyOnWriteArrayList<>();
+        source.fakeAcls()
+                .onRead(() -> minutes.add(Duration.ofNanos(site.nanos.get()).toMinutes()));
+        while (site.nanos.get() <= Duration.ofHours(1).toNanos()) {
+            site.nanos.addAndGet(job.run().toNanos());
+        }
+        assertThat(minutes).containsExactly(0L, 1L, 3L, 7L, 15L, 30L, 45L, 60L);
+        site.states.desired("m", "orders", null, 1_000, 1, Desired.STOPPED);
+        job.run();
+        assertThat(job.summary()).isEqualTo(ReadinessSummary.NONE);
+    }
+}

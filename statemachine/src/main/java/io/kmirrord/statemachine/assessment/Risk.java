@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.assessment;
+
+/**
+ * A result of one item of the readiness report. The texts name no topic, group or principal, so any caller may see them. The names of the
+ * constants are stored in outcomes, and are never shown.
+ */
+public enum Risk {
+    NONE(Status.READY, "", ""),
+    ACCEPTED(Status.DISMISSED, "", ""),
+    UNHEALTHY(
+            Status.OPEN,
+            "the mirror has findings, so a failover could be incomplete",
+            "follow the advice of `mirrorctl describe MIRROR`"),
+    TORN_TRANSACTIONS(
+            Status.OPEN,
+            "a failover would keep parts of transactions",
+            "enable consistent failover, and use `failover --consistent` in a disaster"),
+    NO_ORDER(
+            Status.OPEN,
+            "connectors could skip records, and records could lose their schemas",
+            "declare an order, and use `failover --consistent` in a disaster"),
+    ORDER_INCOMPLETE(
+            Status.OPEN,
+            "the declared order omits these topics, or has entries that match none",
+            "correct consistent.failover.order, which takes the destination's topic names"),
+    ACLS_NOT_SYNCED(
+            Status.OPEN,
+            "applications would lack their ACLs",
+            "sync the ACLs, which lets the source's administrators grant access on the destination"),
+    ACLS_MAY_LOCK_OUT(
+            Status.OPEN,
+            "applications would lack their ACLs",
+            "sync them, but if allow.everyone.if.no.acl.found is true, first add ACLs for the daemons"),
+    ACLS_MISSING(
+            Status.OPEN,
+            "applications would lack their ACLs",
+            "run `mirrorctl sync MIRROR`, and create what `mirrorctl diff MIRROR --only acls` still lists"),
+    ACLS_MANUAL(
+            Status.OPEN,
+            "applications would lack ACLs that cannot be synced safely",
+            "create them with kafka-acls.sh; an ALLOW on all topics includes the state topic"),
+    NO_AUTHORIZER(
+            Status.OPEN,
+            "the destination has no authorizer, so every client could read and write",
+            "set authorizer.class.name on the destination's nodes, as security.md describes"),
+    USERS_MISSING(
+            Status.OPEN,
+            "these SCRAM users could not authenticate",
+            "create them, or list those that do not move in users.exclude"),
+    STATE_LOG_WITHOUT_GAP(
+            Status.OPEN,
+            "these look like state logs and get no offset gap, so Flink or Spark would skip records",
+            "list those of registries, Connect and Debezium in unmarked.topics; if others remain, set unmarked.state.logs=false"),
+    REUSED_OFFSETS(
+            Status.OPEN,
+            "groups commit without joining, as Flink does, and could skip new records",
+            "leave an offset gap, or set failover.offset.gap=0 if they store no offsets outside Kafka"),
+    GROUP_ON_BOTH(
+            Status.OPEN,
+            "groups run on both clusters, so the sync could make them skip records",
+            "stop them on the destination, or list them in groups.exclude"),
+    LOWER_MIN_ISR(
+            Status.OPEN, "acks=all would wait for fewer replicas than on the source", "raise min.insync.replicas"),
+    MIN_ISR_NOT_RAISABLE(
+            Status.OPEN,
+            "acks=all would wait for fewer replicas than on the source",
+            "set topic.config.min.insync.replicas once every topic has more in-sync replicas than that"),
+    AUTO_CREATION(
+            Status.OPEN,
+            "a client could create a topic before the mirror does, which then is not replicated",
+            "set auto.create.topics.enable=false on these destination brokers, and restart them"),
+    QUOTAS_MISSING(Status.OPEN, "these clients would lack their quotas", "create the quotas"),
+    IDLE_CHANGELOGS(
+            Status.OPEN,
+            "after an offset gap, a second Streams instance gets no task until each partition is written",
+            "keep the topics of Kafka Streams in a mirror without an offset gap"),
+    NO_SOURCE_STATE(
+            Status.OPEN,
+            "the source has no state topic, so it cannot mirror this cluster",
+            "install kmirrord on the source, then run `mirrorctl plan switchover MIRROR --prepare`"),
+    NO_SOURCE_STATE_WITH_PREFIX(
+            Status.OPEN,
+            "the source has no state topic, so it cannot mirror this cluster",
+            "install kmirrord on the source, and create the reverse mirror on it without starting it"),
+    SOURCE_DAEMONS_DOWN(
+            Status.OPEN,
+            "source brokers have no working daemon, so the source cannot mirror this cluster",
+            "install or start the storage bridge and the daemon on these brokers"),
+    RENAMED_TOPICS(
+            Status.OPEN,
+            "running clients cannot move, because a prefix renames the topics",
+            "plan to use promote and failback instead, and dismiss this item"),
+    CHAINED_TOPICS(
+            Status.OPEN,
+            "the source itself mirrors these topics, so they cannot be switched over",
+            "switch over the source's own mirror first, or dismiss this item"),
+    STOPPED_TOPICS(
+            Status.OPEN,
+            "these stopped topics block a switchover of the whole mirror",
+            "finish their drill or move, or exclude them with `mirrorctl config MIRROR --add-exclude`"),
+    TOO_MANY_TOPICS(
+            Status.OPEN,
+            "the mirror has too many topics for one switchover",
+            "plan several steps with --topics, and dismiss this item"),
+    NO_DRILL(
+            Status.OPEN,
+            "no drill is recorded, so the applications are untested on this cluster",
+            "run `mirrorctl failover MIRROR --drill --topics TOPIC`, test, and run `mirrorctl end-drill MIRROR`"),
+    EXTERNAL_OFFSETS(
+            Status.UNKNOWN,
+            "applications that store offsets outside Kafka, such as Spark, would skip records",
+            "set failover.offset.gap=1000000000 if you have any, and otherwise failover.offset.gap=0"),
+    ACLS_NOT_COMPARABLE(
+            Status.UNKNOWN,
+            "the source's ACLs do not show what applications need on the destination",
+            "grant their permissions with kafka-acls.sh, test them in a drill, and dismiss this item"),
+    HEALTH_UNKNOWN(
+            Status.UNKNOWN,
+            "the evidence of the mirror's health is incomplete",
+            "run `mirrorctl describe MIRROR` for the reason"),
+    SOURCE_UNAVAILABLE(Status.UNKNOWN, "the source cannot be read", "retry when the daemons can use the source"),
+    SOURCE_UNREAD(Status.UNKNOWN, "a request to the source failed", "retry; the coordinator's log has the error"),
+    SOURCE_TOO_OLD(
+            Status.UNKNOWN,
+            "the source's Kafka version cannot list them",
+            "compare the clusters yourself, and dismiss this item"),
+    SOURCE_DENIED(
+            Status.UNKNOWN,
+            "the mirror's principal lacks a permission on the source",
+            "grant it, or dismiss this item"),
+    DESTINATION_UNREAD(
+            Status.UNKNOWN,
+            "a part of the destination cannot be read",
+            "retry when its brokers and mirror topics are available"),
+    DESTINATION_DENIED(
+            Status.UNKNOWN,
+            "the daemons' principal lacks a permission on the destination",
+            "grant it, or dismiss this item"),
+    BAD_SETTINGS(Status.UNKNOWN, "the mirror's settings are invalid", "correct them with `mirrorctl config MIRROR`"),
+    NO_TOPICS(Status.UNKNOWN, "the mirror has no running topic", "check again when it replicates topics"),
+    NO_COORDINATOR(
+            Status.UNKNOWN,
+            "the mirror's coordinator did not respond",
+            "check the daemons with `mirrorctl describe MIRROR`, or retry with a longer --timeout"),
+    OLDER_COORDINATOR(
+            Status.UNKNOWN, "the mirror's coordinator runs a release without this report", "upgrade the daemons"),
+    NOT_REPORTED(
+            Status.UNKNOWN,
+            "the coordinator returned no usable result",
+            "use the same release for mirrorctl and the daemons, and read the coordinator's log");
+
+    /** The names are those of the JSON output. */
+    public enum Status {
+        OPEN,
+        /** The evidence is missing, which never counts as ready. */
+        UNKNOWN,
+        READY,
+        DISMISSED
+    }
+
+    private final Status status;
+    private final String text;
+    private final String remedy;
+
+    Risk(Status status, String text, String remedy) {
+        this.status = status;
+        this.text = text;
+        this.remedy = remedy;
+    }
+
+    public Status status() {
+        return status;
+    }
+
+    /** Returns what would happen, or why that is unknown, as a clause. */
+    public String text() {
+        return text;
+    }
+
+    /** Returns what the operator of a mirror should do, as a clause. */
+    public String remedy(String mirror) {
+        return remedy.replace("MIRROR", mirror);
+    }
+}

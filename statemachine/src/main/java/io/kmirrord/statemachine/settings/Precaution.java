@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.settings;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An item of the readiness report, the most urgent first. Its {@link #word} is stored, printed and typed by operators. */
+public enum Precaution {
+    HEALTH,
+    TRANSACTIONS,
+    ORDER,
+    ACLS,
+    USERS,
+    STATE_LOGS,
+    OFFSET_GAP,
+    GROUPS,
+    MIN_ISR,
+    AUTO_CREATE,
+    QUOTAS,
+    CHANGELOGS,
+    FAILBACK,
+    SWITCHOVER,
+    DRILL;
+
+    /** The mirror setting that lists the items whose risk the operator accepts. */
+    public static final String DISMISSED = "check.dismissed";
+
+    /** Returns the name for operators, such as {@code min-isr}. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the items that the coordinator evaluates. The health comes from the assessment that {@code describe} prints. */
+    public static Set<Precaution> ofCoordinator() {
+        return EnumSet.complementOf(EnumSet.of(HEALTH));
+    }
+
+    /** Returns the items that a mirror's settings dismiss. No other setting needs to be valid. */
+    public static Set<Precaution> dismissed(Map<String, String> config) {
+        List<String> words = words(config.getOrDefault(DISMISSED, ""));
+        return Stream.of(values()).filter(item -> words.contains(item.word())).collect(Collectors.toSet());
+    }
+
+    static List<String> parse(String text) {
+        List<String> accepted = Stream.of(values()).map(Precaution::word).toList();
+        if (!accepted.containsAll(words(text))) {
+            throw new IllegalArgumentException(
+                    "'" + text + "'; accepted: one or more of " + String.join(", ", accepted) + ", comma-separated");
+        }
+        return words(text);
+    }
+
+    private static List<String> words(String text) {
+        return Stream.of(text.split(",", -1)).map(String::strip).toList();
+    }
+}
