@@ -50,6 +50,11 @@ record Aligner(Owner owner, Led state, Alignment at, Now now) {
         return exchange(log, EpochExchange.begin(log, candidate(log)));
     }
 
+    /** Returns whether the stop positions alone show that a log has records that are not the source's. */
+    boolean expectsTruncation(LocalLog log) {
+        return candidate(log) < log.leo();
+    }
+
     /** Returns whether the source has mirrored this partition from this cluster. */
     private boolean isReverse() {
         return at.base().position() instanceof SourcePosition.Known;

@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.decision.EpochLimitException;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.decision.LocalLog;
 import io.kmirrord.statemachine.decision.PlannedCut;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,44 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
                 in(next, new Alignment.Describing(fencing.base())),
                 "fence in force",
                 new Effect.DescribeLog(next.effectId()));
+    }
+
+    @Override
+    public Step logDescribed(Event.LogDescribed event) {
+        return align(
+                event,
+                aligner -> mustChangeFetchers(aligner, event.log())
+                        ? changeFetchers(aligner.at().base())
+                        : aligner.logDescribed(event));
+    }
+
+    /**
+     * Followers move a fenced partition to the mirror's replica fetchers only in a new leader epoch (decision 0020). That of job 7 is
+     * early enough if nothing is truncated, as in a switchover.
+     */
+    private boolean mustChangeFetchers(Aligner aligner, LocalLog log) {
+        Memory memory = state.core().memory();
+        int dle = state.core().leaderEpoch();
+        boolean sharesFetchers = log.everOpen()
+                && log.replicas().size() > 1
+                && memory.touch() == Touch.UNTOUCHED
+                && dle == memory.openEpoch();
+        boolean raisesLater = EpochBlocks.mustRaise(dle, aligner.at().base().sourceLeaderEpoch());
+        return aligner.at() instanceof Alignment.Describing
+                && sharesFetchers
+                && dle < EpochBlocks.MAX_MIRRORED
+                && (aligner.expectsTruncation(log) || !raisesLater);
+    }
+
+    /** Records the epoch of the fence first, so that a successor does not raise it again. */
+    private Step changeFetchers(Base base) {
+        Core core = state.core().next();
+        Preparing next = new Preparing(core, new PreparingJob.RaisingEpoch(base.sourceLeaderEpoch()));
+        return Step.move(
+                next,
+                "the followers change to the mirror's replica fetchers",
+                Entry.persist(next, now),
+                new Effect.RaiseEpoch(core.effectId(), core.leaderEpoch() + 1));
     }
 
     @Override

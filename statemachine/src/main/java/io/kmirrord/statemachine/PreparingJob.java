@@ -13,6 +13,6 @@ public sealed interface PreparingJob {
     /** Jobs 3 to 6. */
     record Aligning(Alignment alignment) implements PreparingJob {}
 
-    /** Job 7: the DLE is raised above the SLE. Ends with the leadership that the raise makes. */
+    /** Job 7: the DLE is raised above the SLE; or by one in job 3, to change the replica fetchers. Ends with the leadership that the raise makes. */
     record RaisingEpoch(int sourceLeaderEpoch) implements PreparingJob {}
 }

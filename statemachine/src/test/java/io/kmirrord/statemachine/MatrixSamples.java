@@ -195,6 +195,7 @@ final class MatrixSamples {
                 new Event.FencePut(id, E),
                 new Event.LogDescribed(id, Walk.EMPTY),
                 new Event.LogDescribed(id, local),
+                new Event.LogDescribed(id, Walk.REPLICATED),
                 new Event.EpochAnswered(id, 5, 80),
                 new Event.EpochAnswered(id, 5, 60),
                 new Event.EpochAnswered(id, 3, 40),

@@ -31,6 +31,16 @@ final class Walk {
             0);
     static final LocalLog EMPTY = new LocalLog(0, 0, 0, List.of(), false, false, List.of(new ReplicaLog(1, -1)));
 
+    /** A log of 80 records that clients have written, with a follower. */
+    static final LocalLog REPLICATED = new LocalLog(
+            0,
+            80,
+            80,
+            List.of(new EpochStart(5, 0)),
+            false,
+            true,
+            List.of(new ReplicaLog(1, -1), new ReplicaLog(2, -1)));
+
     /** Fence of a copy in its first generation. */
     static final FenceSeen COPIED = new FenceSeen(1, FencePhase.MIRRORING, -1);
 

@@ -117,8 +117,8 @@ final class BridgeEffects {
                 .toList();
         // The first replica is the leader. The others are checked when the truncation is measured.
         List<ReplicaLog> replicas = log.replicas().stream()
-                .limit(1)
-                .map(replica -> new ReplicaLog(replica.nodeId(), log.cleanerCheckpoint()))
+                .map(replica -> new ReplicaLog(
+                        replica.nodeId(), replica.equals(log.replicas().get(0)) ? log.cleanerCheckpoint() : -1))
                 .toList();
         // A leader that clients can write to makes an epoch entry before its first record; a fenced one makes none.
         boolean untouched = log.logStartOffset() == 0 && log.logEndOffset() == 0 && epochs.isEmpty();
@@ -172,7 +172,7 @@ final class BridgeEffects {
      * The bridge raises the leader epoch when it gives up on an absent replica. That is no failure: the new leadership abandons this effect
      * and repeats the step, so the error is reported only if that leadership does not arrive.
      */
-    private static CompletableFuture<Event> unlessSuperseded(CompletableFuture<Event> effect) {
+    static CompletableFuture<Event> unlessSuperseded(CompletableFuture<Event> effect) {
         return effect.exceptionallyCompose(problem -> {
             if (Problems.unwrap(problem) instanceof BridgeException rejected
                     && rejected.code() == ErrorCode.FENCED_LEADER_EPOCH) {
@@ -185,7 +185,7 @@ final class BridgeEffects {
         });
     }
 
-    CompletableFuture<Event> truncate(MirrorPartition partition, Effect.Truncate effect) {
+    CompletableFuture<Response.Cut> truncate(MirrorPartition partition, Effect.Truncate effect) {
         Request request = new Request.Truncate(
                 partition.ref(effect.id()),
                 partition.bridgeId(),
@@ -193,8 +193,7 @@ final class BridgeEffects {
                 effect.offset(),
                 effect.savedTo(),
                 effect.nextEpoch());
-        return unlessSuperseded(bridge.send(request, Response.Cut.class)
-                .thenApply(cut -> new Event.CutDone(effect.id(), cut.logEndOffset())));
+        return bridge.send(request, Response.Cut.class);
     }
 
     CompletableFuture<Event> restartAt(MirrorPartition partition, Effect.RestartAt effect) {

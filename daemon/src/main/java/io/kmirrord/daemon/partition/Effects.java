@@ -21,6 +21,7 @@ final class Effects {
     private static final Logger LOG = LoggerFactory.getLogger(Effects.class);
 
     private final BridgeEffects local;
+    private final TruncationPacer truncations;
     private final MarkEffects marks;
     private final SourceEffects source;
     private final ControllerEffects controller;
@@ -37,6 +38,7 @@ final class Effects {
             Salvage salvage,
             GroupSettling settling) {
         this.local = local;
+        this.truncations = new TruncationPacer(local);
         this.marks = marks;
         this.source = source;
         this.controller = controller;
@@ -59,6 +61,11 @@ final class Effects {
         return effect instanceof Effect.PersistState persist
                 ? states.persist(partition, persist)
                 : answered(partition, effect).thenApply(Optional::of);
+    }
+
+    /** See {@link TruncationPacer#withdraw}. */
+    void withdraw(MirrorPartition partition) {
+        truncations.withdraw(partition);
     }
 
     /** See {@link BridgeEffects#cleanerLimit}. */
@@ -125,7 +132,7 @@ final class Effects {
             return local.describeLog(partition, it);
         }
         if (effect instanceof Effect.Truncate it) {
-            return local.truncate(partition, it);
+            return truncations.truncate(partition, it);
         }
         if (effect instanceof Effect.RestartAt it) {
             return local.restartAt(partition, it);

@@ -400,6 +400,7 @@ final class PartitionActor {
     /** Ends without a word: the partition is not led here any more, or the daemon ends. */
     void close() {
         line.abandon();
+        effects.withdraw(partition);
         // Nobody waits for the last appends: what follows waits for copyStopped.
         CompletableFuture<Void> unused = stopCopy();
     }

@@ -20,6 +20,7 @@ enum Life {
             "stopped, written to, started again",
             List.of(
                     around("PREPARING/Describing", "DescribeLog"),
+                    around("PREPARING/RaisingEpoch", "PersistState", "RaiseEpoch"),
                     around("PREPARING/Asking", "AskSourceEpoch"),
                     around("PREPARING/Confirming", "CompareTail"),
                     around("PREPARING/Measuring", "MeasureCut"),

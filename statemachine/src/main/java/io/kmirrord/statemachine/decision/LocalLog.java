@@ -13,7 +13,7 @@ import java.util.List;
  * @param compacted the topic's cleanup policy has or had {@code compact}
  * @param everOpen clients could write here at some time: false only for a topic that was created fenced and never
  *     stopped since
- * @param replicas those whose log cleaner's position is known
+ * @param replicas the leader and its followers
  * @param controlOnly nothing but control batches is known to be in the log, such as the mark of a stop: no record is lost
  *     with it
  */

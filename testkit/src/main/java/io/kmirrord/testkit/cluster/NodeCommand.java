@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +37,9 @@ final class NodeCommand {
             }
             var logging = writeLogging(node.dir(), options.version());
             Files.writeString(node.configFile(), ServerProperties.text(properties(cluster, node, options)));
-            var command = new JavaCommand(
-                            cluster.name() + "-" + node.id(), mainClass(node), KafkaClassPath.broker(options.version()))
+            var classPath = new ArrayList<>(options.patches());
+            classPath.addAll(KafkaClassPath.broker(options.version()));
+            var command = new JavaCommand(cluster.name() + "-" + node.id(), mainClass(node), classPath)
                     .jvmOptions(JVM_OPTIONS)
                     .heapMb(options.heapMb())
                     .jvmOptions(logging)
@@ -48,8 +50,10 @@ final class NodeCommand {
                     .ifPresent(agent ->
                             command.agent(agent.jar(), agent.arguments().apply(node)));
             cluster.javaHome().ifPresent(command::javaHome);
-            // Other versions and JDKs start too seldom to pay for an archive.
-            if (options.version().equals(Versions.DEFAULT) && cluster.javaHome().isEmpty()) {
+            // Other versions and JDKs start too seldom to pay for an archive. Its classes would precede a patch.
+            if (options.version().equals(Versions.DEFAULT)
+                    && cluster.javaHome().isEmpty()
+                    && options.patches().isEmpty()) {
                 command.archiveLibraries();
             }
             return command.build(node.dir(), node.logFile());

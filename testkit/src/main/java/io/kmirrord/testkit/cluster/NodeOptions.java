@@ -17,6 +17,7 @@ public final class NodeOptions {
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
     private final List<String> jvmOptions = new ArrayList<>();
+    private final List<Path> patches = new ArrayList<>();
     private Optional<Agent> agent = Optional.empty();
     private KafkaVersion version;
     private int heapMb = 384;
@@ -40,6 +41,12 @@ public final class NodeOptions {
     /** An option on the command line of the JVM, after the launcher's own. */
     public NodeOptions jvmOption(String option) {
         jvmOptions.add(option);
+        return this;
+    }
+
+    /** A directory or jar whose classes replace those of Kafka, as in a vendor's build. */
+    public NodeOptions patch(Path classes) {
+        patches.add(classes);
         return this;
     }
 
@@ -71,6 +78,10 @@ public final class NodeOptions {
 
     Map<String, String> environment() {
         return environment;
+    }
+
+    List<Path> patches() {
+        return patches;
     }
 
     List<String> jvmOptions() {

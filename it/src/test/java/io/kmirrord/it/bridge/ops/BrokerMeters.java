@@ -3,15 +3,17 @@ package io.kmirrord.it.bridge.ops;
 
 import com.sun.tools.attach.VirtualMachine;
 import java.io.IOException;
+import java.util.List;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
+import org.apache.kafka.common.TopicPartition;
 
 /** Reads a broker's meters over JMX of the same host. */
-final class BrokerMeters implements AutoCloseable {
+public final class BrokerMeters implements AutoCloseable {
     private final JMXConnector connector;
     private final MBeanServerConnection beans;
 
@@ -21,7 +23,7 @@ final class BrokerMeters implements AutoCloseable {
     }
 
     @SuppressWarnings("BanJNDI") // the address comes from a process of this test on this host
-    static BrokerMeters of(long pid) throws Exception {
+    public static BrokerMeters of(long pid) throws Exception {
         VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
         try {
             return new BrokerMeters(
@@ -34,6 +36,15 @@ final class BrokerMeters implements AutoCloseable {
     long count(String meter, String topic) throws JMException, IOException {
         ObjectName name = new ObjectName("kafka.server:type=BrokerTopicMetrics,name=" + meter + ",topic=" + topic);
         return (Long) beans.getAttribute(name, "Count");
+    }
+
+    /** Returns the names of the fetcher threads that have fetched a partition and still own it. */
+    public List<String> fetchers(TopicPartition partition) throws JMException, IOException {
+        ObjectName lags = new ObjectName("kafka.server:type=FetcherLagMetrics,topic=" + partition.topic()
+                + ",partition=" + partition.partition() + ",*");
+        return beans.queryNames(lags, null).stream()
+                .map(name -> name.getKeyProperty("clientId"))
+                .toList();
     }
 
     /** Returns an attribute that is a number, of whatever kind. */

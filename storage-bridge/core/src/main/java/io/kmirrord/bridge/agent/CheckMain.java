@@ -93,6 +93,7 @@ public final class CheckMain {
         KnownFaults.of(report).forEach(fault -> out.println("warning: " + fault));
         ReservedName.warning(broker).ifPresent(warning -> out.println("warning: " + warning));
         if (report.linked()) {
+            new OptionalHooks(broker, report).warnings().forEach(warning -> out.println("warning: " + warning));
             out.println("linked:  yes, " + report.checked() + " classes and members checked");
             return OK;
         }

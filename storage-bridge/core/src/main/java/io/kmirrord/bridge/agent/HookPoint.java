@@ -22,7 +22,8 @@ record HookPoint(String className, DeclaredMember member, Class<?> advice) {
     static final HookPoint SHARED_SERVER =
             of("kafka.server.SharedServer", "<init>", ".*", CaptureAdvice.SharedServerBuilt.class);
 
-    static final List<HookPoint> ALL = List.of(
+    /** Hooks without which the bridge does not work. */
+    static final List<HookPoint> REQUIRED = List.of(
             SHARED_SERVER,
             of("kafka.server.ReplicaManager", "<init>", ".*", CaptureAdvice.ReplicaManagerBuilt.class),
             of(
@@ -118,6 +119,15 @@ record HookPoint(String className, DeclaredMember member, Class<?> advice) {
                     "consumerGroupHeartbeat",
                     "\\(L[^;]*;L.*/ConsumerGroupHeartbeatRequestData;\\)L.*/CompletableFuture;",
                     ClientAdvice.ConsumerHeartbeat.class));
+
+    /** Hooks that serve only performance, see {@link OptionalHooks}. */
+    static final List<HookPoint> OPTIONAL = List.of(
+            of(
+                    "kafka.server.AbstractFetcherManager",
+                    "getFetcherId",
+                    "\\(Lorg/apache/kafka/common/TopicPartition;\\)I",
+                    FollowerAdvice.FetcherId.class),
+            of(PARTITION, "truncateTo", "\\(JZ\\)V", FollowerAdvice.Truncation.class));
 
     private static HookPoint of(String className, String method, String descriptor, Class<?> advice) {
         return new HookPoint(className, DeclaredMember.method(className, method, descriptor), advice);

@@ -175,6 +175,25 @@ public final class Hooks {
         }
     }
 
+    public static int fetcherId(Object manager, Object topicPartition, int id) {
+        try {
+            return target.fetcherId(manager, topicPartition, id);
+        } catch (Throwable t) {
+            failed("getFetcherId", t);
+            return id;
+        }
+    }
+
+    /** See {@link HookTarget#beforeTruncation}. */
+    public static @Nullable Object beforeTruncation(Object partition, long offset) {
+        try {
+            return target.beforeTruncation(partition, offset);
+        } catch (Throwable t) {
+            failed("truncateTo", t);
+            return null;
+        }
+    }
+
     public static void logDirsDescribed(Object replicaManager, Object partitions, Object results) {
         run("describeLogDirs", hooks -> hooks.logDirsDescribed(replicaManager, partitions, results));
     }

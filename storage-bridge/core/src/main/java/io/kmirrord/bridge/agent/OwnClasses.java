@@ -26,7 +26,7 @@ final class OwnClasses {
     /** Makes the link check of the bridge in this jar, with the adapter of {@link Adapter#PROPERTY} if it is set. */
     static LinkReport check(ClassBytes broker) throws IOException {
         List<DeclaredMember> declared = new ArrayList<>(ReflectiveMembers.ALL);
-        HookPoint.ALL.forEach(point -> declared.add(point.member()));
+        HookPoint.REQUIRED.forEach(point -> declared.add(point.member()));
         return new LinkCheck(ClassBytes.ofLoader(OwnClasses.class.getClassLoader()), inJar())
                 .run(broker, System.getProperty(Adapter.PROPERTY, ""), declared);
     }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the bridge in a JVM that is about to become a node: link check first, then hooks, all or none. Stateless. */
+/** Starts the bridge in a JVM that is about to become a node: link check first, then all required hooks or none. Stateless. */
 final class Startup {
     private Startup() {}
 
@@ -27,8 +27,13 @@ final class Startup {
         report.overrideWarning().ifPresent(warning -> BridgeLog.LOG.warn(warning));
         Installation installation = new Installation(report);
         if (report.linked()) {
-            HookWeaver.install(instrumentation, HookPoint.ALL, installation);
-            loadHookedClasses(instrumentation, loader, installation);
+            HookWeaver.install(instrumentation, HookPoint.REQUIRED, installation);
+            OptionalHooks optional = new OptionalHooks(ClassBytes.ofLoader(loader), report);
+            optional.install(instrumentation, loader);
+            loadHookedClasses(instrumentation, loader, HookPoint.REQUIRED, installation);
+            if (installation.problems().isEmpty()) {
+                optional.warnings().forEach(warning -> BridgeLog.LOG.warn(warning));
+            }
         } else {
             HookWeaver.install(instrumentation, List.of(HookPoint.SHARED_SERVER), installation);
         }
@@ -43,8 +48,11 @@ final class Startup {
 
     /** Loads, without initialising them, so that it is known now whether every hook is in: none is used otherwise. */
     static void loadHookedClasses(
-            Instrumentation instrumentation, @Nullable ClassLoader loader, Installation installation) {
-        for (HookPoint point : HookPoint.ALL) {
+            Instrumentation instrumentation,
+            @Nullable ClassLoader loader,
+            List<HookPoint> points,
+            Installation installation) {
+        for (HookPoint point : points) {
             try {
                 Class<?> type = Class.forName(point.className(), false, loader);
                 if (!installation.isWoven(point.className())) {

@@ -34,6 +34,7 @@ import org.apache.kafka.common.requests.TransactionResult;
 import org.apache.kafka.controller.QuorumController;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.image.TopicsDelta;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.CompletedTxn;
@@ -273,6 +274,25 @@ public final class BrokerHooks implements HookTarget {
     @Override
     public void afterFollowerAppend(long reservedBytes) {
         node.disks().release(reservedBytes);
+    }
+
+    /** Negative, because a change of num.replica.fetchers stops the threads with higher ids, and would then reuse them. */
+    @Override
+    public int fetcherId(Object manager, Object topicPartition, int id) {
+        ReplicaManager replicas = node.replicaManagerOrNull();
+        // A move between log directories looks its thread up again, so its id must not change.
+        if (replicas == null || !manager.equals(replicas.replicaFetcherManager())) {
+            return id;
+        }
+        TopicPartition partition = (TopicPartition) topicPartition;
+        TopicImage topic = node.fences().topics().getTopic(partition.topic());
+        FenceEntry fence = topic == null ? null : node.fences().entry(topic.id());
+        return fence == null || fence.isOpen(partition.partition()) ? id : -1 - id;
+    }
+
+    @Override
+    public @Nullable Object beforeTruncation(Object partition, long offset) {
+        return node.recoveryPoints().truncateFollower((Partition) partition, offset);
     }
 
     @Override

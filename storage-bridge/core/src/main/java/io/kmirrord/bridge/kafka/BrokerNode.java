@@ -25,6 +25,7 @@ public final class BrokerNode implements HelloState {
     private final DiskSpace disks = new DiskSpace();
     private final Uploads uploads = new Uploads();
     private final SuspendedCleaning suspendedCleaning = new SuspendedCleaning();
+    private final RecoveryPoints recoveryPoints = new RecoveryPoints(this);
     private final List<ImageListener> imageListeners = new CopyOnWriteArrayList<>();
 
     private volatile @Nullable SharedServer sharedServer;
@@ -63,6 +64,10 @@ public final class BrokerNode implements HelloState {
 
     public DiskSpace disks() {
         return disks;
+    }
+
+    public RecoveryPoints recoveryPoints() {
+        return recoveryPoints;
     }
 
     public Uploads uploads() {

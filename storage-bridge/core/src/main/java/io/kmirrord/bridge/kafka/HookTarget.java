@@ -129,6 +129,24 @@ public interface HookTarget {
     /** After that append, also if it failed. */
     default void afterFollowerAppend(long reservedBytes) {}
 
+    /**
+     * Returns the id of the fetcher thread for a TopicPartition; under the lock of the AbstractFetcherManager.
+     *
+     * @param id what the broker chose
+     */
+    default int fetcherId(Object manager, Object topicPartition, int id) {
+        return id;
+    }
+
+    /**
+     * Before a replica truncates its current log; normally on a fetcher thread.
+     *
+     * @return null to let Kafka truncate; a Throwable to throw; anything else if the log has been truncated
+     */
+    default @Nullable Object beforeTruncation(Object partition, long offset) {
+        return null;
+    }
+
     /** Returns true if a follower must leave a TopicPartition out of its next fetch. */
     default boolean pausesFetch(Object topicPartition) {
         return false;

@@ -50,6 +50,12 @@ public final class LinkCheck {
         return new LinkReport(version, adapter.get(), references.size() + declared.size(), missing);
     }
 
+    /** Returns why a broker lacks a member that the bridge can work without; empty if it has it. */
+    public static Optional<String> problem(ClassBytes broker, DeclaredMember member) throws IOException {
+        return new LinkChecker(broker)
+                .missing(List.of(), List.of(member)).stream().findFirst();
+    }
+
     /** Returns what the class files of the bridge, with one adapter, refer to in a broker. */
     Set<Reference> references(Adapter adapter) throws IOException {
         Set<Reference> references = new LinkedHashSet<>();

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
  * The socket server of the storage bridge. Thread-safe.
  *
  * <p>Threads, all daemons: {@code kmirrord-bridge-accept} keeps the socket in place and checks peers;
- * {@code kmirrord-bridge-io} reads and writes; {@code kmirrord-bridge-op-N} run operations;
+ * {@code kmirrord-bridge-io} reads and writes; {@code kmirrord-bridge-op-N} run operations; {@code kmirrord-bridge-truncate-N} run TRUNCATE;
  * {@code kmirrord-bridge-wait-N} run AWAIT and RESTART_AT; {@code kmirrord-bridge-controller-N} wait for a controller. No thread of the
  * caller waits for any of them, but in {@link #close}, for a bounded time.
  */

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs requests on the bridge's pools: in order per partition, those that wait for replicas and those that wait for a
+ * Runs requests on the bridge's pools: in order per partition; truncations, those that wait for replicas and those that wait for a
  * controller on a pool each. Thread-safe. Threads are never interrupted ({@link BridgeOperations}).
  */
 final class Dispatcher {
@@ -30,6 +30,7 @@ final class Dispatcher {
     private final PartitionQueues queues = new PartitionQueues();
     private final ThreadPoolExecutor operationPool;
     private final ThreadPoolExecutor waitPool;
+    private final ThreadPoolExecutor truncationPool;
     private final ThreadPoolExecutor controllerPool;
     private final LogLimiter limiter = new LogLimiter(LOG, System::nanoTime);
     private volatile boolean closed;
@@ -41,6 +42,7 @@ final class Dispatcher {
         this.maxInFlight = config.maxRequestsInFlight();
         this.operationPool = BridgeThreads.pool("op", config.operationThreads());
         this.waitPool = BridgeThreads.pool("wait", config.waitThreads());
+        this.truncationPool = BridgeThreads.pool("truncate", config.operationThreads());
         this.controllerPool = BridgeThreads.pool("controller", CONTROLLER_THREADS);
     }
 
@@ -66,9 +68,12 @@ final class Dispatcher {
         if (request.isForController() || request instanceof Request.CheckControllers) {
             return controllerPool;
         }
+        if (request instanceof Request.Truncate) {
+            // It must neither delay appends, nor queue behind the barriers that wait for a frozen follower.
+            return truncationPool;
+        }
         boolean waits = request instanceof Request.Await
                 || request instanceof Request.RestartAt
-                || request instanceof Request.Truncate
                 || request instanceof Request.CheckTruncations;
         return waits ? waitPool : operationPool;
     }
@@ -200,12 +205,14 @@ final class Dispatcher {
         closed = true;
         operationPool.shutdown();
         waitPool.shutdown();
+        truncationPool.shutdown();
         controllerPool.shutdown();
     }
 
     /** Waits for requests begun, at most until the time is up. */
     void awaitIdle(long deadlineNs) throws InterruptedException {
-        for (ThreadPoolExecutor pool : new ThreadPoolExecutor[] {operationPool, waitPool, controllerPool}) {
+        for (ThreadPoolExecutor pool :
+                new ThreadPoolExecutor[] {operationPool, waitPool, truncationPool, controllerPool}) {
             if (!pool.awaitTermination(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 LOG.debug("operations of the storage bridge still run at its end");
             }

@@ -30,7 +30,7 @@ final class HookWeaverTest {
     void everyClassIsWovenAfterAnotherAgentAddedAnInterfaceWithoutAClassFile() throws Exception {
         ClassFileTransformer weaver = weaver();
         for (String name :
-                HookPoint.ALL.stream().map(HookPoint::className).distinct().toList()) {
+                HookPoint.REQUIRED.stream().map(HookPoint::className).distinct().toList()) {
             byte[] woven = weaver.transform(
                     LOADER.getUnnamedModule(), LOADER, name.replace('.', '/'), null, null, withInterface(name));
 
@@ -52,7 +52,7 @@ final class HookWeaverTest {
                     case "getAllLoadedClasses" -> new Class<?>[0];
                     default -> method.getReturnType() == boolean.class ? true : null;
                 });
-        HookWeaver.install(instrumentation, HookPoint.ALL, installation);
+        HookWeaver.install(instrumentation, HookPoint.REQUIRED, installation);
         return added.get(0);
     }
 

@@ -3,6 +3,7 @@ package io.kmirrord.bridge.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.link.ClassBytes;
 import io.kmirrord.bridge.link.LinkReport;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Proxy;
@@ -30,8 +31,22 @@ final class RefusedHooksTest {
 
     @Test
     void aHookThatIsNotInIsNamedThoughItsCodeWasMade() {
-        HookWeaver.install(refusing(UnifiedLog.class), HookPoint.ALL, installation);
+        HookWeaver.install(refusing(UnifiedLog.class), HookPoint.REQUIRED, installation);
         assertThat(installation.problems()).anyMatch(text -> text.contains("UnifiedLog") && text.contains(CHANGED));
+    }
+
+    @Test
+    void optionalHooksThatCannotBeReadOrWovenAreWarnings() {
+        ClassLoader loader = RefusedHooksTest.class.getClassLoader();
+        OptionalHooks unwoven = new OptionalHooks(ClassBytes.ofLoader(loader), installation.report());
+        assertThat(unwoven.warnings()).isEmpty();
+        unwoven.install(refusing(), loader);
+        assertThat(unwoven.warnings())
+                .anyMatch(text -> text.contains("AbstractFetcherManager") && text.contains(CHANGED));
+
+        OptionalHooks unreadable = new OptionalHooks(path -> new byte[3], installation.report());
+        unreadable.install(refusing(), loader);
+        assertThat(unreadable.warnings()).hasSameSizeAs(HookPoint.OPTIONAL);
     }
 
     @Test
@@ -47,7 +62,8 @@ final class RefusedHooksTest {
 
     @Test
     void theStartGoesOnWithTheNamesOfWhatIsMissing() {
-        Startup.loadHookedClasses(refusing(), RefusedHooksTest.class.getClassLoader(), installation);
+        Startup.loadHookedClasses(
+                refusing(), RefusedHooksTest.class.getClassLoader(), HookPoint.REQUIRED, installation);
         assertThat(installation.problems())
                 .anyMatch(text -> text.contains("UnifiedLog") && text.contains(CHANGED))
                 .anyMatch(text -> text.contains("SharedServer"));

@@ -151,7 +151,7 @@ class BridgeServerTest {
     }
 
     @Test
-    void waitsDoNotStarveAppendsAndARestartHoldsBackItsOwnPartitionOnly() throws Exception {
+    void waitsDoNotStarveAppendsOrTruncationsAndARestartHoldsBackItsOwnPartitionOnly() throws Exception {
         try (ServerFixture fixture = new ServerFixture(Map.of("operation.threads", "1", "wait.threads", "3"))) {
             CountDownLatch go = new CountDownLatch(1);
             fixture.operations.script(request -> {
@@ -161,7 +161,7 @@ class BridgeServerTest {
                             ? FakeOperations.byDefault(request)
                             : new Response.Cut(0, -1);
                 }
-                return FakeOperations.byDefault(request);
+                return request instanceof Request.Truncate ? new Response.Cut(4, 1) : FakeOperations.byDefault(request);
             });
             BridgeClient client = fixture.client();
             List<CompletableFuture<?>> held = new ArrayList<>();
@@ -170,6 +170,9 @@ class BridgeServerTest {
             held.add(client.send(ServerFixture.restart(0, 1000), Response.Cut.class));
             held.add(client.send(append(0, 0, ByteBuffer.allocate(9)), Response.Appended.class));
             client.send(append(1, 0, ByteBuffer.allocate(9)), Response.Appended.class)
+                    .get(10, TimeUnit.SECONDS);
+            Request.Append other = append(2, 0, ByteBuffer.allocate(9));
+            client.send(new Request.Truncate(other.ref(), other.partition(), 1, 4, 8, 2), Response.Cut.class)
                     .get(10, TimeUnit.SECONDS);
             assertThat(held).noneMatch(CompletableFuture::isDone);
             go.countDown();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka.ops;
 
+import io.kmirrord.bridge.kafka.RecoveryPoints;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.MirrorRef;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Lock;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.slf4j.Logger;
@@ -27,9 +27,6 @@ final class CutOps {
     static final Set<Phase> CUTTABLE = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
 
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
-
-    /** Each truncation can scan a segment while it holds the partition's lock. */
-    private final Semaphore concurrent = new Semaphore(4);
 
     private final Replicas replicas;
     private final CleanerGuard cleaner;
@@ -61,12 +58,7 @@ final class CutOps {
         try (TierGuard.Pause uploads = tiers.pause(replica)) {
             uploads.checkTruncation(request.offset());
             prepareReplicas(replica, request, check(replica, request));
-            concurrent.acquireUninterruptibly();
-            try {
-                cut = truncateLeader(replica, request);
-            } finally {
-                concurrent.release();
-            }
+            cut = truncateLeader(replica, request);
         }
         replica.partition().tryCompleteDelayedRequests();
         LogFlush.truncated(replica.log());

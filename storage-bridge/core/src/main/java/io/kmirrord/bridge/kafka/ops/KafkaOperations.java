@@ -75,7 +75,7 @@ public final class KafkaOperations implements BridgeOperations {
         truncationChecks = checks;
         AwaitOp await = new AwaitOp(replicas, absent);
         TierGuard tiers = new TierGuard(node);
-        CutOps cuts = new CutOps(replicas, cleaner, tiers, new RecoveryPoints(node), absent, checks);
+        CutOps cuts = new CutOps(replicas, cleaner, tiers, node.recoveryPoints(), absent, checks);
         RestartOp restarts = new RestartOp(replicas, await, tiers, absent);
         StopOps stops = new StopOps(replicas);
         ReadOps reads = new ReadOps(node, replicas, cleaner);

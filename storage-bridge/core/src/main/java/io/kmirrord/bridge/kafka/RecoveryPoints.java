@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.bridge.kafka.ops;
+package io.kmirrord.bridge.kafka;
 
-import io.kmirrord.bridge.kafka.BrokerMembers;
-import io.kmirrord.bridge.kafka.BrokerNode;
-import io.kmirrord.bridge.kafka.PartitionLine;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
 import java.util.UUID;
+import java.util.concurrent.locks.Lock;
 import kafka.cluster.Partition;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.jspecify.annotations.Nullable;
+import scala.Option;
 
 /**
  * Truncates logs so that no checkpointed recovery point stays above a log end (hazards.md#stale-recovery-point). Kafka rewrites the
  * checkpoint of the whole log directory for each truncation, so a failback would take time by the square of its partitions. Thread-safe.
  */
-final class RecoveryPoints {
+public final class RecoveryPoints {
     private final BrokerNode node;
 
     /**
@@ -30,13 +30,48 @@ final class RecoveryPoints {
     }
 
     /** The caller holds the partition's write lock, so nothing is appended before the checkpoint is on disk. */
-    void truncate(Partition partition, UnifiedLog log, long offset) throws BridgeException {
+    public void truncate(Partition partition, UnifiedLog log, long offset) throws BridgeException {
         ReplicaManager replicaManager = node.replicaManager();
         if (offset < log.activeSegment().baseOffset()) {
             // Segments are deleted, so Kafka also has to pause the cleaner and lower its checkpoint.
             partition.truncateTo(offset, false);
             return;
         }
+        truncateActiveSegment(replicaManager, log, offset);
+    }
+
+    /**
+     * Takes over a truncation within the active segment of a fenced log, with the result of {@link HookTarget#beforeTruncation}. A
+     * follower's fetcher is the caller or has been removed, so nothing is appended before the checkpoint is on disk.
+     */
+    @Nullable
+    Object truncateFollower(Partition partition, long offset) {
+        ReplicaManager replicaManager = node.replicaManagerOrNull();
+        // Keeps a move between log directories from replacing the log.
+        Lock lock = BrokerMembers.lock(partition).readLock();
+        lock.lock();
+        try {
+            Option<UnifiedLog> log = partition.log();
+            if (replicaManager == null
+                    || log.isEmpty()
+                    || !isFenced(log.get())
+                    || offset < log.get().activeSegment().baseOffset()
+                    || offset >= log.get().logEndOffset()) {
+                return null;
+            }
+            try {
+                truncateActiveSegment(replicaManager, log.get(), offset);
+                return true;
+            } catch (Throwable e) {
+                // Kafka must not repeat it: it could find nothing left to truncate, and miss the failure.
+                return e;
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void truncateActiveSegment(ReplicaManager replicaManager, UnifiedLog log, long offset) {
         boolean lowered;
         synchronized (BrokerMembers.lock(log)) {
             lowered = log.recoveryPoint() > offset;
