@@ -56,6 +56,9 @@ public final class Causes {
     private final Set<String> deleted = new HashSet<>();
     private final Map<ItemKey, Skipped> items = new HashMap<>();
 
+    /** Missing topics that were taken for one of the unnamed topics of a reason. */
+    private final Set<String> attributed = new HashSet<>();
+
     private Causes(Evidence evidence) {
         for (PartitionEvidence partition : evidence.partitions()) {
             topicOfPartition.put(partition.name(), partition.topic());
@@ -220,8 +223,8 @@ public final class Causes {
         MoveTable.Entry main = same.get(0);
         Finding finding = main.finding();
         int count = finding.count() - finding.scope().size();
-        for (List<Part> parts : byTopic.values()) {
-            List<Finding> ofLoss = parts.stream()
+        for (Map.Entry<String, List<Part>> topic : byTopic.entrySet()) {
+            List<Finding> ofLoss = topic.getValue().stream()
                     .map(Part::entry)
                     .filter(entry -> loss(entry).equals(loss(main)))
                     .map(MoveTable.Entry::finding)
@@ -232,10 +235,20 @@ public final class Causes {
                             && (isRemoval(main)
                                     ? other.reason().equals(finding.reason())
                                     : !other.reason().isEmpty()));
-            if (!ofLoss.isEmpty() && !reported) {
+            if (count > 0
+                    && !ofLoss.isEmpty()
+                    && !reported
+                    && (main.rule() != MoveRule.MISSING
+                            || (mayHave(topic.getKey(), finding.reason()) && attributed.add(topic.getKey())))) {
                 count--;
             }
         }
         return count > 0 ? Optional.of(new Cause(null, count, main.meaning(), same, true)) : Optional.empty();
+    }
+
+    private boolean mayHave(String missingTopic, String reason) {
+        return !deleted.contains(missingTopic)
+                || RefusalCode.DELETED_AT_DESTINATION.is(reason)
+                || RefusalCode.EXISTS_AT_DESTINATION.is(reason);
     }
 }

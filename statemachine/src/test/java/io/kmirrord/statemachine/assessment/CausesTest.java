@@ -146,6 +146,24 @@ final class CausesTest {
     }
 
     @Test
+    void deletedTopicsDoNotHideTheUnnamedTopicsOfAnotherReason() {
+        for (String other : List.of("NAME_CONFLICT", "EXISTS_AT_DESTINATION", "ALSO_CLAIMED")) {
+            RecordValue.SyncReport report = report(IntStream.range(0, 400)
+                    .mapToObj(i -> new Skipped("topic", "t" + i, i % 2 == 0 ? "DELETED_AT_DESTINATION" : other, ""))
+                    .toArray(Skipped[]::new));
+            List<Cause> causes = causes(
+                    Map.of("topics", report),
+                    IntStream.range(0, 200).mapToObj(i -> deleted("t" + 2 * i)).toArray(PartitionEvidence[]::new));
+
+            assertThat(causes)
+                    .hasSize(251)
+                    .filteredOn(Cause::isUnnamed)
+                    .map(cause -> cause.count() + " " + cause.main().finding().reason())
+                    .containsExactly("150 " + other);
+        }
+    }
+
+    @Test
     void aGroupIsNotMistakenForTheTopicOfItsName() {
         assertThat(causes(Map.of("groups", report(new Skipped("group", "t", "OTHER_KIND", ""))), mirroring("t", 0, 0)))
                 .singleElement()
