@@ -60,7 +60,8 @@ public enum RefusalCode {
     ACTIVE_CONSUMERS(
             "groups with members consume partitions that would be truncated",
             "check which cluster the applications use; on a standby, stop the consumers"),
-    NOT_CREATED("the destination did not create the topic", "resolve the reported error, then retry"),
+    NOT_CREATED(
+            "the destination did not create the topic", "resolve the reported error and retry, or exclude the topic"),
     DELETED_AT_DESTINATION("a mirror topic was deleted on the destination", "stop it, then start it by name"),
     SOURCE_TOPIC_RECREATED(
             "the source has another topic under the name of a mirror topic", "run `mirrorctl explain TOPIC`"),

@@ -5,12 +5,16 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Spelling;
+import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Settings and patterns to change. Immutable. */
 public record ConfigEditPlan(
@@ -97,7 +101,15 @@ public record ConfigEditPlan(
 
     /** An exclude concerns topics that are not started yet: an operator who adds one may have meant others. */
     private List<String> excludedLive(StateView view) {
+        // The coordinator withdraws an excluded topic that it could not create, unless it is paused.
+        List<String> uncreated = Stream.ofNullable(
+                        view.newestSyncReports(mirror).get(Coordinated.DISCOVERY))
+                .flatMap(report -> report.skipped().stream())
+                .filter(item -> RefusalCode.NOT_CREATED.is(item.reason()))
+                .map(Skipped::name)
+                .toList();
         var live = view.topics(mirror).entrySet().stream()
+                .filter(topic -> topic.getValue().state() == Desired.PAUSED || !uncreated.contains(topic.getKey()))
                 .filter(topic -> topic.getValue().desired().state() != Desired.STOPPED)
                 .map(Map.Entry::getKey)
                 .filter(excludes.add()::matches)

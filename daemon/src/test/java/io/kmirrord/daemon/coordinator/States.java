@@ -34,7 +34,8 @@ public final class States {
         mirror(name, 2, clusterId, config, includes, List.of());
     }
 
-    private void mirror(
+    /** Writes a revision of the definition. */
+    public void mirror(
             String name,
             int revision,
             @Nullable String clusterId,

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,8 +125,13 @@ public record MirrorFacts(
         if (isOver()) {
             return this;
         }
+        return without(topic -> topic.state() == Desired.STOPPED && source.hasReplaced(topic));
+    }
+
+    /** Returns these facts without some of the mirror's topics. */
+    public MirrorFacts without(Predicate<DesiredTopic> removed) {
         Map<String, DesiredTopic> present = new HashMap<>(own);
-        present.values().removeIf(topic -> topic.state() == Desired.STOPPED && source.hasReplaced(topic));
+        present.values().removeIf(removed);
         return new MirrorFacts(
                 mirror,
                 definition,

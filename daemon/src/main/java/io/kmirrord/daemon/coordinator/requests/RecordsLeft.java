@@ -183,8 +183,9 @@ record RecordsLeft(
         String text = named
                 + (unmirrored && offsets > 0 ? " (at least " + Plural.of(offsets, "offset") + " on the source)" : "");
         boolean passes = why.reason().equals(SourceSurvey.DISCOVERY_PENDING)
-                || Stream.of(RefusalCode.values())
-                        .anyMatch(code -> code.name().equals(why.reason()) && new Refusal(code, text).passes());
+                || RefusalCode.of(why.reason())
+                        .filter(code -> new Refusal(code, text).passes())
+                        .isPresent();
         return passes ? Obstacle.passing(text) : Obstacle.lasting(text);
     }
 

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.bridge.wire.Request.CreateTopic;
+import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
@@ -135,9 +136,47 @@ public final class Claims {
         }
         Set<String> created = new TreeSet<>(won.keySet());
         created.removeAll(failed.keySet());
-        created.forEach(retries::created);
+        created.forEach(retries::forget);
         failed.forEach((topic, why) -> retries.failed(topic, why, calls.nowMs()));
         return new Result(lost, created, failed);
+    }
+
+    /**
+     * Withdraws the claims of excluded topics whose creation has failed. A stop would not do: it outlasts the exclusion, and the stop of a
+     * mirror's only topic moves clients to this cluster.
+     *
+     * @param destination described after the failures, because a creation whose response was lost can have succeeded
+     * @return the withdrawn topics
+     */
+    Set<String> withdrawExcluded(MirrorFacts facts, StartScope scope, DestinationAccess.Described destination) {
+        Set<String> withdrawn = new TreeSet<>();
+        List<RecordKey> keys = new ArrayList<>();
+        for (String topic : retries.problems().keySet()) {
+            StateView.DesiredTopic own = facts.own().get(topic);
+            DestinationAccess.Topic there = destination.topics().get(topic);
+            if (own == null
+                    || own.state() != Desired.MIRRORING
+                    || !scope.excludes(topic)
+                    || destination.unreadable().containsKey(topic)
+                    || (own.topicId() != null && facts.withState().contains(own.topicId()))
+                    || (there != null && there.id().equals(own.topicId()))) {
+                continue;
+            }
+            // A later revision is a concurrent stop or pause, which must stay.
+            keys.addAll(calls.state()
+                    .readOwn(view -> view.desiredKeys(calls.mirror(), topic).stream()
+                            .filter(key -> key.generation() == own.generation()
+                                    && key.revision() <= own.desired().revision())
+                            .toList()));
+            keys.add(new RecordKey.ConfigSync(calls.mirror(), topic, own.generation()));
+            withdrawn.add(topic);
+        }
+        if (!withdrawn.isEmpty()) {
+            calls.state()
+                    .write(keys.stream().map(key -> new StateRecord(key, null)).toList());
+            withdrawn.forEach(retries::forget);
+        }
+        return withdrawn;
     }
 
     /** A write that is too large would be retried until the request expires, without an outcome. */

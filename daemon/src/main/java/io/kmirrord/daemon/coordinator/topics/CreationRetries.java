@@ -28,7 +28,8 @@ final class CreationRetries {
         return last == null || nowMs >= last.againMs();
     }
 
-    void created(String topic) {
+    /** Ends the retries of a topic that exists, or is no longer wanted. */
+    void forget(String topic) {
         failed.remove(topic);
     }
 

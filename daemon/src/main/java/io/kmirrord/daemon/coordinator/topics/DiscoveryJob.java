@@ -118,12 +118,14 @@ public final class DiscoveryJob {
             if (own == null) {
                 return;
             }
-            if (own.topicId() != null && facts.withState().contains(own.topicId())) {
-                // A creation whose response was lost can have succeeded. If the topic is gone again, the plan reports
-                // that.
-                claims.retries().created(topic);
+            if (own.state() == Desired.STOPPED
+                    || (own.topicId() != null && facts.withState().contains(own.topicId()))) {
+                // A creation whose response was lost can have succeeded. The plan reports a topic that is gone again,
+                // and a stopped one until it is excluded.
+                claims.retries().forget(topic);
             } else {
-                notes.topic(topic, new Refusal(RefusalCode.NOT_CREATED, why));
+                notes.topic(
+                        topic, new Refusal(RefusalCode.NOT_CREATED, "topic '" + topic + "' was never created: " + why));
             }
         });
         incomplete = notes.passing() ? incomplete + 1 : 0;
@@ -165,7 +167,8 @@ public final class DiscoveryJob {
         scope.topics(source).forEach(topic -> names.add(topic.name()));
         DestinationAccess.Described destination = describe(names);
         missing.compare(facts, source, destination);
-        DiscoveryPlan plan = DiscoveryPlan.of(facts, settings, scope, source, destination);
+        DiscoveryPlan plan = DiscoveryPlan.of(
+                withoutExcludedClaims(facts, scope, destination), settings, scope, source, destination);
         plan.refused().forEach((topic, why) -> {
             // The topic in the way may be one that was promoted, which the usual advice would replace.
             DesiredTopic former =
@@ -178,6 +181,16 @@ public final class DiscoveryJob {
                             : why);
         });
         return new DiscoveryWrites(calls, claims, notes, facts, settings, plan).run();
+    }
+
+    private MirrorFacts withoutExcludedClaims(
+            MirrorFacts facts, StartScope scope, DestinationAccess.Described destination) {
+        try {
+            Set<String> withdrawn = claims.withdrawExcluded(facts, scope, destination);
+            return facts.without(own -> withdrawn.contains(own.topic()));
+        } catch (NoAnswerException e) {
+            throw new RefusedException(RefusalCode.STATE_NOT_WRITTEN, String.valueOf(e.getMessage()));
+        }
     }
 
     private SourceTopics askSource(MirrorFacts facts) {

@@ -85,7 +85,7 @@ record DiscoveryPlan(
             }
         });
         scope.missing(source).forEach((name, refusal) -> {
-            if (!facts.own().containsKey(name)) {
+            if (!facts.own().containsKey(name) && !scope.excludes(name)) {
                 refused.put(name, refusal);
             }
         });

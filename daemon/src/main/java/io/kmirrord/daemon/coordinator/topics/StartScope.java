@@ -106,6 +106,10 @@ public final class StartScope {
                 .toList();
     }
 
+    boolean excludes(String topic) {
+        return excludes.matches(topic);
+    }
+
     private boolean matches(String topic) {
         return !Names.isInternal(topic) && includes.matches(topic) && !excludes.matches(topic);
     }

@@ -27,9 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class GroupConfigSync {
     private static final Logger LOG = LoggerFactory.getLogger(GroupConfigSync.class);
-    /** The destination keeps group configs that the source may have lost. */
-    public static final String VANISHED = SyncReason.GROUP_CONFIGS_VANISHED.name();
-
     private static final String KIND = "group config";
     private static final String OPT_OUT = ", or set groups.configs.sync.enabled=false";
     /** Groups that are compared again in one round, in turn. New groups and groups with a problem do not wait. */

@@ -124,6 +124,47 @@ final class DiscoveryTest {
         assertThat(site.destination.partitions("b")).isEqualTo(1);
     }
 
+    private void define(int revision, List<String> includes, String... excludes) {
+        site.states.mirror("m", revision, "source", Map.of(), includes, List.of(excludes));
+    }
+
+    @Test
+    void anExclusionClearsARejectedTopicAndLeavesARunningOne() {
+        site.controller.refuse("policy violation");
+        site.source.topic("b", B, 1);
+        awaitReported("NOT_CREATED");
+        define(2, List.of(".*"), "a", "b");
+        awaitReported();
+        Set<String> topics = site.topic.ask(view -> Set.copyOf(view.topics("m").keySet()));
+        assertThat(topics).containsExactly("a");
+        assertThat(desired("a")).isEqualTo(Desired.MIRRORING);
+
+        site.controller.refuse(null);
+        define(3, List.of(".*"));
+        await(() -> site.destination.partitions("b") == 1);
+    }
+
+    @Test
+    void anExclusionClearsARejectedTopicThatWasStopped() {
+        site.controller.refuse("policy violation");
+        site.source.topic("b", B, 1);
+        awaitReported("NOT_CREATED");
+        long generation =
+                site.topic.ask(view -> view.desired("m", "b")).orElseThrow().generation();
+        site.states.desired("m", "b", B, generation, 1, Desired.STOPPED);
+        awaitReported("DELETED_AT_DESTINATION");
+        define(2, List.of(".*"), "b");
+        awaitReported();
+    }
+
+    @Test
+    void anExclusionClearsATopicThatTheMirrorNames() {
+        define(2, List.of("a", "b"));
+        awaitReported("NO_TOPIC");
+        define(3, List.of("a", "b"), "b");
+        awaitReported();
+    }
+
     @Test
     void aTopicThatStartsAndIsDeletedDuringOneDiscoveryIsNotRecreated() {
         site.destination.topic("b", B, 1);
