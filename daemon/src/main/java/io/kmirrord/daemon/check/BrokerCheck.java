@@ -12,6 +12,7 @@ import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.decision.Failure;
+import io.kmirrord.statemachine.decision.FailureCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,14 @@ record BrokerCheck(WireClient client, Findings findings) {
 
     private void failed(int broker, RuntimeException problem) {
         Failure failure = PartitionFailures.of(problem);
-        findings.add("broker " + broker, failure.detail(), failure.code().remedy());
+        findings.add("broker " + broker, failure.detail(), remedy(failure.code()));
+    }
+
+    /** The source has just returned its metadata, so an unreachable broker may advertise an address of another network. */
+    static String remedy(FailureCode code) {
+        return code == FailureCode.SOURCE_UNREACHABLE
+                ? "check that the broker is running; if this host reaches it at another address than it advertises, add that address to address.map"
+                : code.remedy();
     }
 
     /** Returns the positions that can be read. */

@@ -89,7 +89,7 @@ final class Connector {
                 result.complete(made[0]);
                 return;
             }
-            failures.add(String.valueOf(done.cause().getMessage()));
+            failures.add(withoutSystemCall(done.cause()));
             Futures.pipe(tryInTurn(peer, loop, addresses, next + 1, failures), result);
         });
         return result;
@@ -188,13 +188,19 @@ final class Connector {
                         body -> connection.send(ExchangeCall.of(body, config.requestTimeout())), connection.loop());
     }
 
+    /** Netty's native transport starts its messages with, for example, "finishConnect(..) failed with error(-111): ". */
+    private static String withoutSystemCall(Throwable cause) {
+        return String.valueOf(cause.getMessage())
+                .replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "")
+                .replace(": /", ": ");
+    }
+
     private static WireException unreachable(Peer peer, String why, @Nullable Throwable cause) {
         String who = peer.brokerId() < 0
                 ? "bootstrap address " + peer.advertised()
                 : "broker " + peer.brokerId() + " advertises " + peer.advertised();
         String via = peer.advertised().equals(peer.reachable())
-                ? ", unreachable from this host (" + why
-                        + "). If this host reaches it at another address, add that address to the address map"
+                ? ", unreachable from this host (" + why + ")"
                 : ", which the address map translates to " + peer.reachable() + ", unreachable from this host (" + why
                         + ")";
         return new WireException(ErrorCategory.RETRY, who + via, cause);

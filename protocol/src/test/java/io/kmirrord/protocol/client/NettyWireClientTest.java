@@ -448,7 +448,7 @@ final class NettyWireClientTest {
                 assertThat(error)
                         .hasMessageContaining("no broker responded")
                         .hasMessageContaining("bootstrap address " + nobody)
-                        .hasMessageContaining("unreachable from this host");
+                        .hasMessageEndingWith("unreachable from this host (Connection refused: " + nobody + ")");
             }
         }
     }

@@ -9,7 +9,9 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Interprets errors of Kafka's clients. Pure functions. */
@@ -91,9 +93,17 @@ public final class Problems {
         return cause;
     }
 
-    /** Returns an error as one line. */
+    /** Returns an error as one line. It names the class only where the message may not explain the error. */
     public static String text(Throwable error) {
         String message = error.getMessage();
+        if (error instanceof TimeoutException
+                || error instanceof java.util.concurrent.TimeoutException
+                || error instanceof DisconnectException) {
+            return "no response" + (message == null ? "" : " (" + message + ")");
+        }
+        if (message != null && error.getClass().getName().startsWith("io.kmirrord.")) {
+            return message;
+        }
         return error.getClass().getSimpleName() + (message == null ? "" : ": " + message);
     }
 }
