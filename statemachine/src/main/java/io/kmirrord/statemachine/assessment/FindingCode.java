@@ -12,7 +12,7 @@ public enum FindingCode {
     RPO_EXCEEDED(
             Health.CRITICAL,
             "the source rejects writes, because it has reached its RPO limit",
-            "restore replication, or fail back if the mirror was failed over. Only if it was not, you can give up the limit: run `mirrorctl rpo release %s` on the destination or, if that cluster is lost, with --force on the source"),
+            "restore replication, or fail back if the mirror was failed over. Only if it was not, you can give up the limit: run `mirrorctl rpo release %s` on the destination or, if that cluster is lost, with --force on the source. A source without a working daemon or state topic needs `kmirrord --release-rpo %s` on a broker host"),
     RPO_RELEASED(
             Health.CRITICAL,
             "the source reopened automatically, so its RPO limit no longer holds",

@@ -6,7 +6,10 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.definitions.RpoPolicies;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.StateTopicErrors;
 import io.kmirrord.cli.operation.Consent;
+import io.kmirrord.cli.operation.FailedException;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.Peers;
 import io.kmirrord.cli.operation.Quorum;
@@ -42,6 +45,7 @@ public final class RpoReleaseRun extends RpoRun {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final boolean force;
+    private List<String> selection = List.of();
 
     public RpoReleaseRun(Invocation call, Optional<String> peer, Consent consent, boolean force) {
         super(VERB, call, peer, consent);
@@ -50,6 +54,31 @@ public final class RpoReleaseRun extends RpoRun {
 
     @Override
     ChangeReport change(TopicPatterns patterns, Duration timeout) {
+        selection = patterns.texts();
+        try {
+            return releaseSelected(patterns, timeout);
+        } catch (CliException e) {
+            throw StateTopicErrors.includes(e) ? e.withRemedy(e.remedy() + ". " + alternatives()) : e;
+        }
+    }
+
+    @Override
+    CliException failure(FailedException cause) {
+        return super.failure(cause).withRemedy("resolve the cause and retry. " + alternatives());
+    }
+
+    private String alternatives() {
+        String topics = selection.isEmpty() ? "" : " --topics " + Texts.shellWord(String.join(",", selection));
+        return (force
+                        ? ""
+                        : "If the destination is lost and was not failed over, run the command on the source with --force. ")
+                + "If the source has no working daemon or state topic, and the mirror was not failed over, run `kmirrord --release-rpo "
+                + Texts.shellWord(call.mirror()) + topics
+                + " --yes /etc/kmirrord/main.properties` as the daemon's user on one of its broker hosts"
+                + (force || selection.isEmpty() ? "" : ", with the source's topic names");
+    }
+
+    private ChangeReport releaseSelected(TopicPatterns patterns, Duration timeout) {
         if (!force) {
             try (ClusterPair pair = new ClusterPair(call, peer)) {
                 return onBoth(pair, patterns, timeout);

@@ -56,13 +56,18 @@ public abstract class RpoRun {
         try {
             return change(patterns, stepTimeout);
         } catch (FailedException e) {
-            throw CliError.RPO_FAILED.with(name, call.mirror(), effect, e.getMessage());
+            throw failure(e);
         } catch (CliException e) {
             if (!effect.equals(UNCHANGED) && e.error() != CliError.RPO_FAILED) {
                 call.note(name + " " + call.mirror() + ": " + effect);
             }
             throw e;
         }
+    }
+
+    /** Returns the error of a step that failed. */
+    CliException failure(FailedException cause) {
+        return CliError.RPO_FAILED.with(name, call.mirror(), effect, cause.getMessage());
     }
 
     /** Returns the mirror, after checking that the peer is its source. */
@@ -106,7 +111,7 @@ public abstract class RpoRun {
         try {
             steps.run();
         } catch (FailedException e) {
-            CliException failure = CliError.RPO_FAILED.with(name, call.mirror(), effect, e.getMessage());
+            CliException failure = failure(e);
             throw cluster.failed(
                     failure,
                     List.of(stamp.outcome(

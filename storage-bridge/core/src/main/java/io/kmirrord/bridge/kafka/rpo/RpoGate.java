@@ -147,7 +147,8 @@ public final class RpoGate {
         }
         return "topic '" + partition.topic() + "' has an RPO limit of " + limit.maxMs() / 1_000 + " s, and mirror '"
                 + limit.mirror() + "' on cluster " + limit.destination()
-                + " has not confirmed its records; retry. If this continues, run `mirrorctl list` on both clusters";
+                + " has not confirmed its records; retry. If this continues, run `mirrorctl list` on both clusters."
+                + " Only if the mirror was not failed over, `kmirrord --release-rpo` ends the limit without a daemon or state topic";
     }
 
     Standing confirm(Confirmations from, String principal, Position position, LeaderLog log) {

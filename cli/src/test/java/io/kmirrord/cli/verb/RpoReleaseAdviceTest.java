@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.io.CliError;
+import org.junit.jupiter.api.Test;
+
+final class RpoReleaseAdviceTest {
+    private static final String LOCAL = "`kmirrord --release-rpo west --topics 'pay.*' --yes ";
+
+    private final FakeCluster source = new FakeCluster();
+
+    private String release() {
+        return source.run("rpo release west --force --topics pay.* --yes --timeout 50ms".split(" ", -1))
+                .err();
+    }
+
+    @Test
+    void aSourceWithoutDaemonsIsNotSentBackToTheFailedCommand() {
+        assertThat(release())
+                .contains("no response from the daemons", LOCAL, "was not failed over")
+                .doesNotContain("mirrorctl rpo release");
+    }
+
+    @Test
+    void aSourceWithoutAStateTopicGetsTheSameAdvice() {
+        source.failOpening(() -> CliError.STATE_TOPIC_MISSING.with("__mirror_state"));
+        assertThat(release()).contains(CliError.STATE_TOPIC_MISSING.number(), LOCAL);
+    }
+
+    @Test
+    void aMissingPermissionIsNoReasonToBypassTheStateTopic() {
+        source.failOpening(() -> CliError.NOT_AUTHORIZED.with("no READ"));
+        assertThat(release()).contains("no READ").doesNotContain("--release-rpo");
+    }
+}
