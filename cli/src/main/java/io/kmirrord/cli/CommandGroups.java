@@ -18,12 +18,12 @@ public final class CommandGroups {
     /** In the order of the help. Commands in no group are listed last. */
     public static final List<Group> ALL = List.of(
             new Group(
-                    "Set up mirrors", List.of("create", "check", "config", "apply", "export", "migrate-mm2", "delete")),
-            new Group("Control replication", List.of("start", "pause", "resume", "recover", "sync", "rpo", "stop")),
-            new Group("Monitor", List.of("list", "describe", "lag", "explain", "history", "diff", "verify")),
-            new Group(
-                    "Fail over and switch over",
-                    List.of("plan", "failover", "end-drill", "failback", "switchover", "promote")),
+                    "Everyday commands",
+                    List.of("create", "start", "list", "describe", "failover", "end-drill", "failback", "switchover")),
+            new Group("Set up mirrors", List.of("check", "config", "apply", "export", "migrate-mm2", "delete")),
+            new Group("Control replication", List.of("pause", "resume", "recover", "sync", "rpo", "stop")),
+            new Group("Monitor", List.of("lag", "explain", "history", "diff", "verify")),
+            new Group("Plan and migrate", List.of("plan", "promote")),
             new Group("Back up and restore", List.of("salvage", "state")),
             new Group("Automate", List.of("serve")));
 
