@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import io.kmirrord.statemachine.view.StoredVerb;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public record ConsistentPlan(
         String mirror, TopicPatterns patterns, TopicPatterns excludes, long confirmedLoss, OffsetGapPlan gap) {
     /** The name of the operation in the history and in messages. */
-    public static final String NAME = "failover --consistent";
+    public static final String NAME = StoredVerb.CONSISTENT_FAILOVER.text();
 
     /**
      * The selected topics by name, in order. Immutable.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
+import io.kmirrord.statemachine.view.StoredVerb;
 import java.util.Locale;
 
 /** Verbs that change the desired state of topics of a mirror. */
@@ -22,6 +23,12 @@ public enum DesiredStateVerb {
     /** As it is written on the command line. */
     @Override
     public String toString() {
-        return this == DRILL ? "failover --drill" : name().toLowerCase(Locale.ROOT);
+        return switch (this) {
+            case FAILOVER -> StoredVerb.FAILOVER.text();
+            case PROMOTE -> StoredVerb.PROMOTE.text();
+            case SWITCHOVER -> StoredVerb.SWITCHOVER.text();
+            case DRILL -> "failover --drill";
+            case STOP, PAUSE, RESUME, RECOVER -> name().toLowerCase(Locale.ROOT);
+        };
     }
 }

@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.StoredVerb;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,7 +30,7 @@ public record UnfinishedSwitchover(HeldTopics held, String command) {
     public static final String SUBJECT = "switchover";
 
     /** The verb of the operation that mirrorctl records on the source. */
-    public static final String VERB = "switchover";
+    public static final String VERB = StoredVerb.SWITCHOVER.text();
 
     /** Key among the details of that operation's outcome: its command line. */
     public static final String COMMAND = "command";

@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StoredVerb;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,8 +25,12 @@ record History(List<Entry> entries) {
     private static final int KEPT_AT_ANY_SIZE = 10;
 
     /** These write an entry before the coordinator decides, and record details only about topics that they have changed. */
-    private static final Set<String> REQUESTS =
-            Set.of("sync", "start", "promote", "failover --consistent", "failover --consistent --drill");
+    private static final Set<StoredVerb> REQUESTS = Set.of(
+            StoredVerb.SYNC,
+            StoredVerb.START,
+            StoredVerb.PROMOTE,
+            StoredVerb.CONSISTENT_FAILOVER,
+            StoredVerb.CONSISTENT_DRILL);
 
     enum Kind {
         CHANGE,
@@ -71,7 +76,7 @@ record History(List<Entry> entries) {
         boolean nothing = outcome.filter(
                         one -> Set.of("rejected").containsAll(one.details().keySet()))
                 .isPresent();
-        return nothing && REQUESTS.contains(verb) ? Kind.ATTEMPT : Kind.CHANGE;
+        return nothing && StoredVerb.of(verb).filter(REQUESTS::contains).isPresent() ? Kind.ATTEMPT : Kind.CHANGE;
     }
 
     /** Returns the ids of the newest entries. Only changes displace a change, and only receipts a receipt. */

@@ -12,6 +12,7 @@ import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.StoredVerb;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -118,11 +119,13 @@ public final class MovedTopics {
 
     /** A start is how the runbooks undo an incomplete promotion. */
     private static boolean moves(String verb, boolean done, boolean failovers) {
-        return switch (verb) {
-            case "promote" -> done;
-            case "switchover" -> true;
-            case "failover", "failover --consistent" -> failovers;
-            default -> false;
-        };
+        return StoredVerb.of(verb)
+                .filter(known -> switch (known) {
+                    case PROMOTE -> done;
+                    case SWITCHOVER -> true;
+                    case FAILOVER, CONSISTENT_FAILOVER -> failovers;
+                    case START, SYNC, CONSISTENT_DRILL -> false;
+                })
+                .isPresent();
     }
 }
