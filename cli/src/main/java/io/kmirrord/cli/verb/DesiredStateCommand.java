@@ -10,6 +10,7 @@ import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.request.Request;
 import io.kmirrord.cli.request.StateChange;
 import io.kmirrord.cli.request.Syntax;
+import java.util.function.BooleanSupplier;
 
 /** A verb that changes desired states. */
 class DesiredStateCommand<R extends Request<Report>> extends MirrorRequestVerb<R> {
@@ -27,20 +28,22 @@ class DesiredStateCommand<R extends Request<Report>> extends MirrorRequestVerb<R
         return request instanceof StateChange change ? carryOut(change, state) : super.run(request, state);
     }
 
-    /** If a stop or failover fails, this names the command that works without the state topic. */
+    /** If the state topic may have failed a stop or failover, this names the command that works without it. */
     final int carryOut(StateChange change, LazyState state) {
         if (change.verb() != DesiredStateVerb.FAILOVER && change.verb() != DesiredStateVerb.STOP) {
             return show(change.run(invocation(), state, consent()));
         }
-        LocalFailoverHint hint = new LocalFailoverHint(mirror, change.topics().texts(), change.gap());
+        LocalFailoverHint hint = new LocalFailoverHint(mirror, change.topics(), change.gap());
+        BooleanSupplier suspect = () -> hint.isSuspect(invocation(), state.get());
         try {
             int exitCode = show(change.run(invocation(), state, consent()));
-            if (exitCode != ExitCode.OK) {
+            // Daemons that cannot write to the state topic cause a timeout, and cannot report why.
+            if (exitCode == ExitCode.TIMEOUT || (exitCode != ExitCode.OK && suspect.getAsBoolean())) {
                 note(hint.text() + ".");
             }
             return exitCode;
         } catch (CliException e) {
-            throw hint.addTo(e);
+            throw hint.addTo(e, suspect);
         }
     }
 }

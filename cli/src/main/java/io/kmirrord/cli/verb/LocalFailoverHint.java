@@ -1,45 +1,67 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verb;
 
+import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.io.StateTopicErrors;
+import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.OffsetGaps;
-import java.util.EnumSet;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * Names the command that fails over without the state topic.
  *
  * @param patterns the {@code --topics} of the failover, so that the command opens no other topics
  */
-record LocalFailoverHint(String mirror, List<String> patterns, OffsetGapPlan gap) {
-    /** Errors that a leaderless, truncated, deleted or recreated state topic causes. */
-    private static final Set<CliError> OF_STATE_TOPIC = EnumSet.of(
-            CliError.LEADERLESS,
-            CliError.STATE_TOPIC_MISSING,
-            CliError.STATE_TOPIC_LOST,
-            CliError.WRONG_STATE_TOPIC,
-            CliError.FOREIGN_FORMAT,
-            CliError.UNKNOWN_MIRROR,
-            CliError.NO_TOPIC_MATCHES,
-            CliError.UNREACHABLE,
-            CliError.OUT_OF_TIME);
-
+record LocalFailoverHint(String mirror, TopicPatterns patterns, OffsetGapPlan gap) {
     String text() {
-        String topics = patterns.isEmpty() ? "" : " --topics " + Texts.shellWord(String.join(",", patterns));
+        String topics = patterns.isEmpty() ? "" : " --topics " + Texts.shellWord(String.join(",", patterns.texts()));
         return "If the state topic is unavailable or has lost records, run `kmirrord --failover "
                 + Texts.shellWord(mirror) + topics + gap.option()
                 + " --yes /etc/kmirrord/main.properties` as the daemon's user on each broker host"
                 + (gap.flag().isPresent() ? "" : ", with --offset-gap if the mirror sets " + OffsetGaps.SETTING);
     }
 
-    /** Returns the error, with the hint in its remedy if the state topic can be the cause. */
-    CliException addTo(CliException failure) {
-        return OF_STATE_TOPIC.contains(failure.error())
+    /** Returns the error, with the hint in its remedy if the state topic can be the cause. An unknown name alone is usually mistyped. */
+    CliException addTo(CliException failure, BooleanSupplier stateIsSuspect) {
+        boolean unknownName =
+                failure.error() == CliError.UNKNOWN_MIRROR || failure.error() == CliError.NO_TOPIC_MATCHES;
+        return StateTopicErrors.includes(failure) || (unknownName && stateIsSuspect.getAsBoolean())
                 ? failure.withRemedy(failure.remedy() + ". " + text())
                 : failure;
+    }
+
+    /**
+     * Returns whether the state topic may have lost the selected topics: a daemon reports a fence that it lacks, or the daemons do not
+     * work, as after a loss of records. Blocks.
+     */
+    boolean isSuspect(Invocation call, Destination state) {
+        try {
+            Heartbeats heartbeats = call.heartbeats(state);
+            List<RecordValue.Heartbeat> recent = heartbeats.byNode().entrySet().stream()
+                    .filter(node -> heartbeats.silentMs(node.getKey()) == 0)
+                    .map(Map.Entry::getValue)
+                    .toList();
+            return recent.isEmpty()
+                    || recent.stream()
+                            .anyMatch(heartbeat -> !heartbeat.problem().isEmpty())
+                    || state.read(view -> recent.stream()
+                            .flatMap(heartbeat -> heartbeat.forgotten().stream())
+                            .anyMatch(one -> one.mirror().equals(mirror)
+                                    && (patterns.isEmpty() || patterns.matches(one.topic()))
+                                    && one.isForgotten(view)));
+        } catch (CliException e) {
+            // The result of the failover must not be replaced by this error.
+            call.note("cannot read the daemons' heartbeats: " + e.detail());
+            return true;
+        }
     }
 }
