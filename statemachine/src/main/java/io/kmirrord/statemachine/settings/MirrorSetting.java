@@ -74,7 +74,7 @@ public final class MirrorSetting {
             -1,
             Short.MAX_VALUE,
             "Replication factor of topics created on the destination; `-1` uses the destination's"
-                    + " `default.replication.factor`. If it is not set, mirrors created since 0.4.0 use the source topic's"
+                    + " `default.replication.factor`. If it is not set, the mirror uses the source topic's"
                     + " if that is higher, up to the number of brokers");
     static final Setting<Set<Integer>> IGNORED_NODES = TABLE.optional(
             MirrorSettings.IGNORED_NODES,
