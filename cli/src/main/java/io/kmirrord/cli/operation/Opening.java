@@ -184,7 +184,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
         Map<String, String> shown = new TreeMap<>();
         Map<String, String> recorded = new TreeMap<>(stopped.details());
         recorded.putAll(missing);
-        Map<String, String> bounds = Map.of();
+        List<RpoBound> bounds = List.of();
         ChangeReport typed = report;
         // The other moves compare with the source, and report their own result.
         if (check.move() == Move.FAILOVER) {
@@ -194,11 +194,9 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                     .collect(Collectors.toCollection(HashSet::new));
             report.findings().forEach(one -> incomplete.addAll(one.topicsLackingRecords()));
             incomplete.addAll(new RpoReleases(check.call(), check.destination(), before).doubted(report.partitions()));
-            List<RpoBound> limited =
-                    check.destination().read(view -> RpoEffects.bounds(view, check.mirror(), topics, incomplete));
-            typed = report.withLoss(Figure.of(stopped.loss()), limited);
-            bounds = RpoEffects.details(limited);
-            shown.putAll(bounds);
+            bounds = check.destination().read(view -> RpoEffects.bounds(view, check.mirror(), topics, incomplete));
+            typed = report.withLoss(Figure.of(stopped.loss()), bounds);
+            shown.putAll(RpoEffects.details(bounds));
             shown.put(StopDetails.LOSS, Figure.of(stopped.loss()).text());
             recorded.putAll(shown);
             shown.putAll(stopped.older());

@@ -10,6 +10,7 @@ import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoOutcome;
 import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.RpoReport;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the RPO limits that may have been released although they are recorded as proven. It runs after the topics have opened. Blocks. */
 record RpoReleases(Invocation call, Destination destination, MirrorSnapshot facts) {
@@ -35,13 +35,13 @@ record RpoReleases(Invocation call, Destination destination, MirrorSnapshot fact
         limits.values().removeIf(limit -> !limit.hasProof());
         Set<String> doubted = new HashSet<>();
         if (limits.values().stream().anyMatch(limit -> limit.releaseAfterMs() > 0)) {
-            Set<String> unreleased = unreleased();
+            Set<RpoOutcome.Partition> unreleased = unreleased();
             for (PartitionResult one : stopped) {
                 RpoLimit limit = limits.get(one.topic());
                 if (limit != null
                         && limit.releaseAfterMs() > 0
                         && !unreleased.contains(
-                                DaemonRequest.RpoCheck.key(one.topic(), limit.attempt()) + "-" + one.partition())) {
+                                new RpoOutcome.Partition(one.topic(), one.partition(), limit.attempt()))) {
                     doubted.add(one.topic());
                 }
             }
@@ -64,17 +64,16 @@ record RpoReleases(Invocation call, Destination destination, MirrorSnapshot fact
     }
 
     /** Asks the daemons, whose monotonic clocks have run since the last confirmations. */
-    private Set<String> unreleased() {
-        Set<String> partitions = new HashSet<>();
+    private Set<RpoOutcome.Partition> unreleased() {
+        Set<RpoOutcome.Partition> partitions = new HashSet<>();
         try {
             new RpoRequests(call, destination, "destination", PATIENCE)
                     .send(
                             Quorum.ALL,
                             (node, expiresMs) -> new DaemonRequest.RpoCheck(
                                     node, DaemonRequest.RpoCheck.UNRELEASED, true, expiresMs))
-                    .forEach(outcome -> outcome.details()
-                            .forEach((key, numbers) -> Stream.of(numbers.split(",", -1))
-                                    .forEach(number -> partitions.add(key + "-" + number))));
+                    .forEach(outcome -> partitions.addAll(
+                            RpoOutcome.Unreleased.of(outcome.details()).partitions()));
         } catch (FailedException | CliException e) {
             call.note("cannot rule out an automatic release of the RPO limits: " + e.getMessage());
         }

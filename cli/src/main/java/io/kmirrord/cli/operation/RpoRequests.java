@@ -9,6 +9,7 @@ import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.RpoOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ public record RpoRequests(Invocation call, Destination cluster, String role, Dur
     /** Returns the principals with which the destination's daemons reach every source broker. */
     public List<String> principals() {
         return send(Quorum.ALL, DaemonRequest.RpoProbe::new).stream()
-                .flatMap(outcome -> outcome.details().keySet().stream())
+                .flatMap(outcome -> RpoOutcome.Probed.of(outcome.details()).principals().stream())
                 .distinct()
                 .sorted()
                 .toList();

@@ -140,11 +140,13 @@ public final class RpoEffects {
     }
 
     /** Returns the meaning of {@link #details}, with the conditions that the destination cannot check. */
-    public static List<String> conditions(Map<String, String> bounds) {
-        Stream<String> meanings = bounds.keySet().stream()
-                .filter(key -> !key.equals(UNPROVEN))
+    public static List<String> conditions(List<RpoBound> bounds) {
+        Stream<String> meanings = bounds.stream()
+                .filter(RpoBound::proven)
+                .map(RpoBound::maxMs)
+                .sorted()
                 .map(
-                        key -> key.startsWith(key(0))
+                        maxMs -> maxMs == 0
                                 ? "if the source still enforced the RPO limit of 0, every acknowledged record was replicated"
                                 : "if the source still enforced the RPO limit, it accepted the unreplicated records of each partition within that time; aborted transactions are additional");
         List<String> notes = new ArrayList<>(meanings.distinct().toList());
@@ -153,7 +155,7 @@ public final class RpoEffects {
                     "the bound does not hold after a forced release that could not tell this cluster, a source leader without the storage bridge, a recreated source topic,"
                             + " a restore or unclean election on either cluster, or a source restart with clocks that were set back");
         }
-        if (bounds.keySet().stream().anyMatch(key -> key.contains(UNTIL_STOP))) {
+        if (bounds.stream().anyMatch(bound -> bound.proven() && bound.untilFailover())) {
             notes.add(
                     "no automatic release preceded the failover; the bound excludes what the source accepts after a later one");
         }

@@ -13,6 +13,7 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoOutcome;
 import io.kmirrord.statemachine.view.RpoReport;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -277,8 +278,8 @@ final class Confirmer {
     }
 
     /** Returns the details of a check's outcome. */
-    Map<String, String> meeting(DaemonRequest.RpoCheck check, long nowMs) {
-        Map<String, String> numbers = new HashMap<>();
+    RpoOutcome.Checked meeting(DaemonRequest.RpoCheck check, long nowMs) {
+        List<RpoOutcome.Partition> meeting = new ArrayList<>();
         Set<String> transactional = new TreeSet<>();
         for (Local one : partitions) {
             Seen last = seen.get(one.name());
@@ -293,13 +294,9 @@ final class Confirmer {
             if (last.standing().status() == Status.CONFIRMED
                     && (last.standing().enforced() || !check.enforced())
                     && !last.exposure(nowMs).nears(one.limit().maxMs())) {
-                numbers.merge(
-                        one.topic(), Integer.toString(one.position().partition()), (some, more) -> some + "," + more);
+                meeting.add(new RpoOutcome.Partition(one.topic(), one.position().partition(), check.attempt()));
             }
         }
-        if (!transactional.isEmpty()) {
-            numbers.put(DaemonRequest.RpoCheck.TRANSACTIONAL, String.join(",", transactional));
-        }
-        return numbers;
+        return new RpoOutcome.Checked(meeting, transactional);
     }
 }

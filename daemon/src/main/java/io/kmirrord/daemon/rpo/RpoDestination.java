@@ -29,6 +29,7 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoOutcome;
 import io.kmirrord.statemachine.view.RpoReport;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
@@ -106,7 +107,8 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
                 });
         requests.serve(DaemonRequest.RpoCheck.class, thread, RpoParts.UNWRITTEN, (view, key, request) -> {
             if (request.attempt() == DaemonRequest.RpoCheck.UNRELEASED) {
-                return () -> parts.done(confirmer(key.mirror()).witness().unreleased(nowMs()));
+                return () -> parts.done(
+                        confirmer(key.mirror()).witness().unreleased(nowMs()).details());
             }
             // Two rounds bring a new response. The wait also paces the command, which repeats the request.
             // Limit 0 waits longer, so that a partition within half of its window has confirmed all earlier
@@ -116,7 +118,8 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
             long dueMs = nowMs() + (synchronous ? Limit.windowMs(0) / 2 : 2 * EVERY.toMillis());
             return () -> nowMs() < dueMs
                     ? Optional.empty()
-                    : parts.done(confirmer(key.mirror()).meeting(request, nowMs()));
+                    : parts.done(
+                            confirmer(key.mirror()).meeting(request, nowMs()).details());
         });
         parts.topic().listen(this);
     }
@@ -286,16 +289,16 @@ public final class RpoDestination implements StateTopic.Listener, AutoCloseable 
         byte[] request = new Confirmations(mirror, parts.topic().clusterId(), List.of()).toBytes();
         try (SourceConnection source =
                 open(mirror, definition.orElseThrow(() -> new IllegalArgumentException("the mirror was deleted")))) {
-            Map<String, String> principals = new HashMap<>();
+            Set<String> principals = new HashSet<>();
             for (int broker : Calls.await(() -> source.client().metadata(TopicSelection.none()))
                     .brokers()
                     .keySet()) {
                 byte[] response = Calls.await(() -> source.client().exchange(broker, Confirmations.TAG, request))
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "source broker " + broker + " has no storage bridge that supports RPO limits"));
-                principals.put(Confirmations.Receipt.parse(response).principal(), "");
+                principals.add(Confirmations.Receipt.parse(response).principal());
             }
-            return parts.done(principals);
+            return parts.done(new RpoOutcome.Probed(principals).details());
         } catch (ProfileException | SettingsException | IllegalArgumentException | NoAnswerException e) {
             return parts.failed(e);
         }

@@ -13,13 +13,16 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.statemachine.view.DaemonRequest.RpoRequest;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoOutcome;
 import io.kmirrord.statemachine.view.RpoReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -71,11 +74,14 @@ public final class RpoSource {
             }
             Response.RpoLimits seen = Calls.await(bridge::describeRpoLimits);
             if (seen.viewOffset() >= offset.get()) {
-                Map<String, String> closed = closed(request, seen);
+                Set<String> closed = closed(request, seen);
                 // The wait paces a command that repeats the request until the topics are open.
                 return !closed.isEmpty() && System.nanoTime() - dueNs < 0
                         ? Optional.empty()
-                        : parts.done(request.topicIds().isEmpty() ? listing(mirror, seen) : closed);
+                        : parts.done(
+                                request.topicIds().isEmpty()
+                                        ? listing(mirror, seen)
+                                        : new RpoOutcome.Applied(closed).details());
             }
             return System.currentTimeMillis() < request.expiresMs()
                     ? Optional.empty()
@@ -85,15 +91,15 @@ public final class RpoSource {
         }
     }
 
-    /** Returns, as keys, the requested topics that a local leader rejects. Unlike the alarms, this includes a leader that was just elected. */
-    private static Map<String, String> closed(RpoRequest request, Response.RpoLimits seen) {
-        Map<String, String> names = new HashMap<>();
+    /** Returns the requested topics that a local leader rejects. Unlike the alarms, this includes a leader that was just elected. */
+    private static Set<String> closed(RpoRequest request, Response.RpoLimits seen) {
+        Set<String> names = new HashSet<>();
         for (Response.LimitedTopic topic : seen.topics()) {
             Limit limit = Limit.stored(topic.limit());
             if (limit.isEnforced()
                     && (topic.exposure().waitingMs() >= 0 || topic.exposure().exceeds(limit.maxMs()))
                     && request.topicIds().contains(topic.topicId())) {
-                names.put(topic.name(), "");
+                names.add(topic.name());
             }
         }
         return names;

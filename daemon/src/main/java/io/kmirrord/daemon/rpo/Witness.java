@@ -5,7 +5,10 @@ import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoOutcome;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -63,18 +66,15 @@ final class Witness {
      * Returns the details for {@link DaemonRequest.RpoCheck#UNRELEASED}. A leader releases only after rejecting writes for the whole
      * period. The one that responded was open, and its successors are younger than its last contact with the controller.
      */
-    Map<String, String> unreleased(long nowMs) {
-        Map<String, String> numbers = new HashMap<>();
+    RpoOutcome.Unreleased unreleased(long nowMs) {
+        List<RpoOutcome.Partition> unreleased = new ArrayList<>();
         seen.forEach((partition, last) -> {
             if (last.metMs().isPresent()
                     && nowMs - last.metMs().getAsLong() < last.limit().releaseAfterMs() - Limit.LEADERSHIP_MS) {
-                numbers.merge(
-                        DaemonRequest.RpoCheck.key(
-                                partition.topic(), last.limit().attempt()),
-                        Integer.toString(partition.partition()),
-                        (some, more) -> some + "," + more);
+                unreleased.add(new RpoOutcome.Partition(
+                        partition.topic(), partition.partition(), last.limit().attempt()));
             }
         });
-        return numbers;
+        return new RpoOutcome.Unreleased(unreleased);
     }
 }

@@ -72,7 +72,7 @@ final class ConfirmerTest {
         assertThat(confirmer.alarms(nowMs)).containsExactly(new RpoReport.Alarm("west", "orders", false));
         runUntil(10_000);
         assertThat(confirmer.alarms(nowMs)).containsExactly(new RpoReport.Alarm("west", "orders", true));
-        assertThat(confirmer.meeting(CHECK, nowMs)).isEqualTo(Map.of("orders", "1"));
+        assertThat(confirmer.meeting(CHECK, nowMs).details()).isEqualTo(Map.of("orders", "1"));
         assertThat(confirmer.disproved(RECORDED)).isEmpty();
     }
 
@@ -112,7 +112,7 @@ final class ConfirmerTest {
         source.agent((broker, payload) ->
                 receipt(new Standing(Status.CONFIRMED, 5 + broker, broker == 1, false, GOOD.exposure())));
         runUntil(1_000);
-        assertThat(confirmer.meeting(CHECK, nowMs)).isEmpty();
+        assertThat(confirmer.meeting(CHECK, nowMs).details()).isEmpty();
     }
 
     @Test
@@ -120,14 +120,14 @@ final class ConfirmerTest {
         source.agent(
                 (broker, payload) -> receipt(new Standing(Status.UNCONFIRMED, 5, false, broker == 1, GOOD.exposure())));
         runUntil(1_000);
-        assertThat(confirmer.meeting(CHECK, nowMs)).isEqualTo(Map.of(DaemonRequest.RpoCheck.TRANSACTIONAL, "orders"));
+        assertThat(confirmer.meeting(CHECK, nowMs).details()).isEqualTo(Map.of("with transactions", "orders"));
     }
 
     @Test
     void aFormerLeaderAndAMalformedResponseNeitherProveNorDisprove() {
         source.agent((broker, payload) -> broker == 0 ? receipt() : receipt(Standing.of(Status.NOT_LEADER)));
         runUntil(1_000);
-        assertThat(confirmer.meeting(CHECK, nowMs)).isEmpty();
+        assertThat(confirmer.meeting(CHECK, nowMs).details()).isEmpty();
         assertThat(confirmer.disproved(RECORDED)).isEmpty();
     }
 

@@ -41,7 +41,7 @@ final class WitnessTest {
         saw(Confirmations.Status.CONFIRMED, 7, 6_000, 10_000);
         saw(Confirmations.Status.UNCONFIRMED, 7, 0, 11_000);
         saw(Confirmations.Status.CONFIRMED, 8, 0, 12_000);
-        assertThat(witness.unreleased(25_999)).containsEntry("orders@7", "0");
-        assertThat(witness.unreleased(26_000)).isEmpty();
+        assertThat(witness.unreleased(25_999).details()).containsEntry("orders@7", "0");
+        assertThat(witness.unreleased(26_000).details()).isEmpty();
     }
 }

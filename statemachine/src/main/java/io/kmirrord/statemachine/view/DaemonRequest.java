@@ -249,26 +249,18 @@ public sealed interface DaemonRequest extends RecordValue {
         }
     }
 
-    /** Test that every source broker accepts RPO confirmations. The keys of the outcome's details are the node's principals. */
+    /** Test that every source broker accepts RPO confirmations. The outcome's details are {@link RpoOutcome.Probed}. */
     record RpoProbe(int nodeId, long expiresMs) implements NodeRequest {}
 
     /**
      * Report the partitions whose source leader has an attempt's RPO limit, and has used less than half of it. The details of
-     * the outcome have their comma-separated numbers, by topic, and under {@link #TRANSACTIONAL} the comma-separated topics
-     * with a transactional producer.
+     * the outcome are {@link RpoOutcome.Checked}.
      *
      * @param enforced whether the leader must also enforce the limit
      */
     record RpoCheck(int nodeId, long attempt, boolean enforced, long expiresMs) implements NodeRequest {
-        /** Not a valid topic name. */
-        public static final String TRANSACTIONAL = "with transactions";
-
-        /** In place of an attempt: report, by {@link #key}, the partitions that cannot have released their limit automatically. */
+        /** In place of an attempt: respond with {@link RpoOutcome.Unreleased}. */
         public static final long UNRELEASED = -1;
-
-        public static String key(String topic, long attempt) {
-            return topic + "@" + attempt;
-        }
     }
 
     /**

@@ -20,8 +20,8 @@ import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.statemachine.view.RpoOutcome;
 import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.RpoRules;
@@ -41,7 +41,6 @@ import java.util.UUID;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Sets an RPO limit on both clusters. */
 public final class RpoSetRun extends RpoRun {
@@ -201,7 +200,7 @@ public final class RpoSetRun extends RpoRun {
         List<String> closed = source.waiter()
                 .until(
                         () -> source.put(ids, limit, Quorum.ALL).stream()
-                                .flatMap(outcome -> outcome.details().keySet().stream())
+                                .flatMap(outcome -> RpoOutcome.Applied.of(outcome.details()).closedTopics().stream())
                                 .distinct()
                                 .toList(),
                         List::isEmpty);
@@ -349,25 +348,25 @@ public final class RpoSetRun extends RpoRun {
     }
 
     private Set<String> unconfirmed(Parties parties, Collection<String> names, Limit limit) {
-        List<RecordValue.Outcome> outcomes = parties.destination()
+        List<RpoOutcome.Checked> outcomes = parties
+                .destination()
                 .send(
                         Quorum.ALL,
                         (node, expiresMs) ->
-                                new DaemonRequest.RpoCheck(node, limit.attempt(), limit.isEnforced(), expiresMs));
+                                new DaemonRequest.RpoCheck(node, limit.attempt(), limit.isEnforced(), expiresMs))
+                .stream()
+                .map(outcome -> RpoOutcome.Checked.of(outcome.details(), limit.attempt()))
+                .toList();
         requireNoTransactions(outcomes);
         // The source's count: a partition that the destination lacks may have records from before the limit.
         Set<String> missing = partitions(parties.pair(), parties.facts(), names);
-        outcomes.forEach(outcome -> outcome.details()
-                .forEach((topic, numbers) ->
-                        Stream.of(numbers.split(",", -1)).forEach(number -> missing.remove(topic + "-" + number))));
+        outcomes.forEach(outcome -> outcome.meeting().forEach(one -> missing.remove(one.topic() + "-" + one.number())));
         return missing;
     }
 
-    private void requireNoTransactions(List<RecordValue.Outcome> outcomes) {
+    private void requireNoTransactions(List<RpoOutcome.Checked> outcomes) {
         Set<String> found = outcomes.stream()
-                .map(outcome -> outcome.details().get(DaemonRequest.RpoCheck.TRANSACTIONAL))
-                .filter(Objects::nonNull)
-                .flatMap(listed -> Stream.of(listed.split(",", -1)))
+                .flatMap(outcome -> outcome.transactionalTopics().stream())
                 .collect(Collectors.toSet());
         if (!found.isEmpty() && !rejectTransactions) {
             throw new FailedException(
