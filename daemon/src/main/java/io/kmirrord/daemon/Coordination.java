@@ -159,7 +159,10 @@ final class Coordination implements AutoCloseable {
         holds = new HoldWatch(node, bridge, topic, System::currentTimeMillis);
         holds.start();
         startHeartbeats(config, bridge, parts, addresses);
-        settling = settling(groups, shares, commits);
+        settling = settling(
+                groups,
+                shares,
+                mirror -> new ProducerCommits(config.destination().client(), admin, idOfStops(parts.nodeId(), mirror)));
     }
 
     private void startHeartbeats(
@@ -210,6 +213,10 @@ final class Coordination implements AutoCloseable {
     /** Transactional id of a mirror's group offsets: below the prefix that the daemons' principal may write anyhow. */
     private static String idOfGroups(String stateTopic, String mirror) {
         return "kmirrord-" + stateTopic + "-groups-" + mirror;
+    }
+
+    private String idOfStops(int nodeId, String mirror) {
+        return "kmirrord-" + stateTopic + "-stops-" + nodeId + "-" + mirror;
     }
 
     GroupSettling settling() {
