@@ -14,6 +14,12 @@ public final class Reason {
 
     private Reason() {}
 
+    /** Returns whether the mirror topic was deleted or replaced, as opposed to present or not yet created. */
+    public static boolean isDeleted(
+            StateView.DesiredTopic desired, boolean hadStates, @Nullable DestinationTopic topic) {
+        return topic == null ? hadStates : !ofTopic(desired, hadStates, topic).isEmpty();
+    }
+
     /** Returns why none of a topic's partitions can be served at the destination, empty if it is there. */
     public static String ofTopic(StateView.DesiredTopic desired, boolean hadStates, @Nullable DestinationTopic topic) {
         if (topic == null) {

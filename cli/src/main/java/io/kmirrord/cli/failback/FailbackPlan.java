@@ -10,6 +10,7 @@ import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.RefusalCode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,8 @@ public record FailbackPlan(
         Optional<Set<String>> liveGroups) {
 
     private static final int MOST_PARTITIONS = 100;
+    private static final int SUMMARY_PARTITIONS = 8;
+    private static final String OTHERS = "truncate also";
 
     /**
      * The operator's confirmations.
@@ -134,7 +137,8 @@ public record FailbackPlan(
         Optional<String> missing = missing(consent);
         if (missing.isPresent()) {
             StringBuilder lines = new StringBuilder();
-            tails().forEach((key, text) -> lines.append(System.lineSeparator() + "  " + key + ": " + text));
+            tails(SUMMARY_PARTITIONS)
+                    .forEach((key, text) -> lines.append(System.lineSeparator() + "  " + key + ": " + text));
             throw CliError.FAILBACK_UNCONFIRMED.withRemedy(missing.get(), mirror, String.join("; ", steps()), lines);
         }
     }
@@ -169,25 +173,28 @@ public record FailbackPlan(
     }
 
     private Map<String, String> details() {
-        Map<String, String> details = tails();
+        Map<String, String> details = tails(MOST_PARTITIONS);
         details.putAll(roles());
         details.putAll(older.details());
         details.put("records to truncate", Long.toString(divergence.records()));
         return details;
     }
 
-    private Map<String, String> tails() {
+    /** Prefers the partitions that were written after the failover, and then those that lose their whole log. */
+    private Map<String, String> tails(int most) {
         Map<String, String> tails = new TreeMap<>();
         divergence.tails().stream()
-                .limit(MOST_PARTITIONS)
+                .sorted(Comparator.comparingInt(
+                        tail -> tail.isRecent() ? 0 : tail.first() == tail.log().start() ? 1 : 2))
+                .limit(most)
                 .forEach(tail -> tails.put(
                         "truncate " + tail.partition(),
                         "offsets " + tail.first() + " to " + (tail.log().end() - 1)
                                 + (tail.first() == tail.log().start() ? ", the whole log" : "")
                                 + (tail.isRecent() ? ", written after the failover" : "")));
-        int others = divergence.tails().size() - MOST_PARTITIONS;
+        int others = divergence.tails().size() - most;
         if (others > 0) {
-            tails.put("truncate also", Plural.of(others, "other partition"));
+            tails.put(OTHERS, Plural.of(others, "other partition"));
         }
         tails.putAll(forecast.details());
         return tails;
@@ -200,25 +207,45 @@ public record FailbackPlan(
         direction.leftOut().stream()
                 .filter(topic -> !reported.contains(topic.topic()))
                 .forEach(results::add);
-        return report.with(notes(), roles()).with(List.of(), older.details()).withPartitions(results);
+        return report.with(notes(), roles())
+                .with(List.of(), older.details())
+                .withPartitions(results)
+                .withNext(next());
+    }
+
+    private String next() {
+        return "keep the applications on " + active()
+                + ". To move them back once replication has caught up, run `mirrorctl --cluster " + returned()
+                + " plan switchover " + reverse.name() + "`";
     }
 
     /** Returns the report of a failback that changes nothing. */
     public ChangeReport preview(Consent consent) {
         requireStandby(consent);
         List<String> notes = notes();
-        direction
-                .leftOut()
-                .forEach(topic ->
-                        notes.add("would leave out " + topic.topic() + ": " + topic.reason() + "; " + topic.remedy()));
+        List<String> leftOut = direction.leftOut().stream()
+                .map(topic -> "would leave out " + topic.topic() + ": " + topic.reason() + "; " + topic.remedy())
+                .toList();
+        notes.addAll(leftOut);
         if (!consumersInTheWay().isEmpty()) {
             notes.add("would wait up to --timeout for the members of these groups to leave " + returned() + ": "
                     + Texts.some(consumersInTheWay()) + ". Members from before the outage expire one session timeout"
                     + " (45 s by default) after " + returned() + " has returned");
         }
         missing(consent).ifPresent(notes::add);
-        return new ChangeReport(
-                "failback", reverse.name(), ChangeReport.Phase.DRY_RUN, steps(), List.of(), notes, details());
+        ChangeReport report = new ChangeReport(
+                        "failback", reverse.name(), ChangeReport.Phase.DRY_RUN, steps(), List.of(), notes, details())
+                .abridging(leftOut, "such topic")
+                .withNext(next());
+        Map<String, String> summary = tails(SUMMARY_PARTITIONS);
+        ChangeReport summarized = report.folding(
+                tails(MOST_PARTITIONS).keySet().stream()
+                        .filter(key -> key.equals(OTHERS) || !summary.containsKey(key))
+                        .toList(),
+                OTHERS + ": " + summary.get(OTHERS));
+        return missing(consent)
+                .map(advice -> summarized.withRemedy(advice, advice))
+                .orElse(summarized);
     }
 
     private List<String> notes() {

@@ -16,6 +16,7 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.ChangeReport.Phase;
 import io.kmirrord.cli.report.HistoryReport;
+import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -167,6 +168,12 @@ public record Change(
             recorded.putAll(opened.recorded());
         }
         ChangeReport reviewed = review.apply(report);
+        if (!reviewed.allDone() && reviewed.findings().stream().noneMatch(one -> one.code() == FindingCode.DISK_LOW)) {
+            reviewed = reviewed.with(
+                    destination.read(view -> FullDisks.of(view, mirror)).stream()
+                            .toList(),
+                    Map.of());
+        }
         for (String key : List.of(ChangeReport.LEFT_BEHIND, ChangeReport.RECOVERY_POINT, ChangeReport.NOT_CONSISTENT)) {
             Optional.ofNullable(reviewed.details().get(key)).ifPresent(value -> recorded.put(key, value));
         }

@@ -8,8 +8,11 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.MoveFinding;
+import io.kmirrord.statemachine.assessment.Consequence;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Applies the {@link MoveTable} to the assessment that {@code describe} prints. For one thread; blocks.
@@ -31,8 +35,20 @@ public record MoveCheck(
         Move move,
         Predicate<String> selected,
         Set<String> accepted) {
+    private static final int OBSTACLES = 8;
+
     public MoveCheck without(Set<String> topics) {
         return new MoveCheck(call, destination, mirror, move, selected.and(topic -> !topics.contains(topic)), accepted);
+    }
+
+    /** Uses only the daemons' last reports, and tolerates failed requests: a failover waits neither for the source nor for a coordinator. */
+    public Observation observe() {
+        return Snapshot.despiteErrors(
+                call,
+                destination,
+                destination.read(view -> MirrorSnapshot.of(view, mirror)),
+                selected,
+                call.heartbeats(destination));
     }
 
     /** Returns the current findings. */
@@ -76,11 +92,48 @@ public record MoveCheck(
         Set<String> names = new TreeSet<>(accepted);
         blocking.forEach(one -> names.add(one.name()));
         throw error.withRemedy(
-                blocking.stream().map(MoveFinding::remedy).distinct().collect(Collectors.joining("; "))
-                        + ". Or select the other topics with --topics. To proceed regardless, add --accept "
+                "resolve these causes (see `mirrorctl describe " + mirror
+                        + " --all`), or select the other topics with --topics. To proceed regardless, add --accept "
                         + Texts.shellWord(String.join(",", names)),
                 mirror,
-                blocking.stream().map(MoveFinding::clause).collect(Collectors.joining("; ")));
+                withFullDisks(MoveFinding.listing("these findings block it", blocking)));
+    }
+
+    /** Returns the reason of a comparison that has failed, with a line for each of its worst obstacles if there are several. */
+    public static String obstacles(RecordValue.Outcome outcome) {
+        List<String> lines = outcome.details()
+                .getOrDefault(DaemonRequest.PromotionCheck.LEFT_BEHIND, "")
+                .lines()
+                .toList();
+        if (lines.size() < 2 || !"LAG".equals(outcome.details().get("code"))) {
+            return outcome.message();
+        }
+        return Stream.concat(
+                        lines.stream().limit(OBSTACLES),
+                        lines.size() > OBSTACLES
+                                ? Stream.of("and at least " + (lines.size() - OBSTACLES) + " more")
+                                : Stream.empty())
+                .map(line -> System.lineSeparator() + "  " + line)
+                .collect(Collectors.joining("", "the comparison with the source found", ""));
+    }
+
+    /** Adds to such a reason the full disks, and the damage that equal end offsets do not show but that would block the next attempt. */
+    public String withUncompared(String reason) {
+
+        return MoveFinding.listing(
+                withFullDisks(reason),
+                findings(observe()).stream()
+                        .filter(one -> one.blocks() && one.rule().consequence() == Consequence.DIFFERENT)
+                        .toList());
+    }
+
+    /** Adds the full disks to the reason why a move was not done. A comparison with the source sees only the lag that they cause. */
+    public String withFullDisks(String reason) {
+        return reason
+                + destination
+                        .read(view -> FullDisks.of(view, mirror))
+                        .map(text -> System.lineSeparator() + "  " + text)
+                        .orElse("");
     }
 
     private static boolean mayClear(List<MoveFinding> findings) {

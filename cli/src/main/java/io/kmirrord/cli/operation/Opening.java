@@ -25,6 +25,7 @@ import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveEffect;
 import io.kmirrord.statemachine.assessment.MoveRule;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.FencedTopic;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -218,7 +220,23 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                     FINDINGS,
                     report.findings().stream().map(MoveFinding::clause).collect(Collectors.joining("; ")));
         }
-        return new Result(typed.with(RpoEffects.conditions(bounds), shown), recorded);
+        return new Result(withoutRepetitions(typed.with(RpoEffects.conditions(bounds), shown), stopped), recorded);
+    }
+
+    /** The text states the loss at its end, and deleted history among its causes. */
+    private static ChangeReport withoutRepetitions(ChangeReport report, StopDetails stopped) {
+        Set<String> repeated = new HashSet<>(Set.of(StopDetails.LOSS));
+        if (report.loss() != null && stopped.rewound() == 0) {
+            repeated.add(StopDetails.MISSING);
+        }
+        report.findings().stream()
+                .filter(one -> SyncReason.HISTORY_DELETED.is(one.name()))
+                .flatMap(one -> one.scope().stream())
+                .map(StopDetails::olderKey)
+                .forEach(repeated::add);
+        Set<String> older = new TreeSet<>(stopped.older().keySet());
+        older.removeAll(repeated);
+        return report.folding(repeated, "").abridging(older, "such topic");
     }
 
     /** Adds a failed entry for each selected topic that stays fenced, because the state topic has lost it. */

@@ -15,7 +15,6 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -105,7 +104,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
         }
         boolean lossless = verb == DesiredStateVerb.PROMOTE || verb == DesiredStateVerb.SWITCHOVER;
         if (verb.stops() && !lossless && !writes.isEmpty()) {
-            OrderAdvice.of(view, mirror).flatMap(OrderAdvice::ignored).ifPresent(text -> notes.add("warning: " + text));
+            PlainFailover.warnings(view, mirror).forEach(text -> notes.add("warning: " + text));
         }
         Plan plan = new Plan(steps, writes, goals, notes);
         Plan marked = verb.stops() ? DrillMarks.addTo(plan, view, verb, facts, stamp) : plan;

@@ -5,6 +5,7 @@ import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.MirrorReports;
+import io.kmirrord.statemachine.assessment.Reasons;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -28,7 +29,7 @@ public final class MissingTopics {
     private static final String KEY = "missing.";
 
     private static final String UNKNOWN = "unknown";
-    private static final String REASON = "MISSING_AT_FAILOVER";
+    private static final String REASON = Reasons.MISSING_AT_FAILOVER;
 
     private MissingTopics() {}
 

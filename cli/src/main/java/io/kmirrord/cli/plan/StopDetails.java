@@ -12,7 +12,7 @@ import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Loss;
 import io.kmirrord.statemachine.assessment.Quantity;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
@@ -93,11 +93,16 @@ public record StopDetails(
         return new StopDetails(aborted, loss(evidence), rewound, positions, older(evidence), untruncated);
     }
 
+    /** Returns the key of a topic in {@link #older}. */
+    public static String olderKey(String topic) {
+        return "topic " + topic;
+    }
+
     private static Map<String, String> older(Evidence evidence) {
         return evidence.reports().values().stream()
                 .flatMap(report -> report.skipped().stream())
-                .filter(one -> SkipReasons.SOURCE_ONLY.contains(one.reason()))
-                .collect(Collectors.toMap(one -> "topic " + one.name(), Skipped::text, (one, two) -> one));
+                .filter(one -> SyncReason.SOURCE_ONLY.contains(one.reason()))
+                .collect(Collectors.toMap(one -> olderKey(one.name()), Skipped::fact, (one, two) -> one));
     }
 
     /** Returns what a stop of topics leaves behind, or has left behind. It is never exact: the source is not queried. */

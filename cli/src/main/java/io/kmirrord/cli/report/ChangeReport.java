@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
-import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.rpo.RpoBound;
 import io.kmirrord.statemachine.assessment.MoveEffect;
 import io.kmirrord.statemachine.view.RecoveryPoint;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,7 +40,8 @@ public record ChangeReport(
         @Nullable RecoveryPoint recoveryPoint,
         List<MoveFinding> findings,
         @Nullable Figure loss,
-        @Nullable List<RpoBound> rpoBounds)
+        @Nullable List<RpoBound> rpoBounds,
+        @JsonIgnore Layout layout)
         implements Report {
     /** Key among the details: the summary of {@link #recoveryPoint}. */
     public static final String RECOVERY_POINT = "recovery point";
@@ -72,13 +73,24 @@ public record ChangeReport(
             List<PartitionResult> partitions,
             List<String> notes,
             Map<String, String> details) {
-        this(verb, mirror, phase, steps, partitions, notes, details, null, List.of(), null, null);
+        this(verb, mirror, phase, steps, partitions, notes, details, null, List.of(), null, null, Layout.PLAIN);
     }
 
     /** Returns the same with the recovery point of a consistent failover. */
     public ChangeReport with(RecoveryPoint point) {
         return new ChangeReport(
-                        verb, mirror, phase, steps, partitions, notes, details, point, findings, loss, rpoBounds)
+                        verb,
+                        mirror,
+                        phase,
+                        steps,
+                        partitions,
+                        notes,
+                        details,
+                        point,
+                        findings,
+                        loss,
+                        rpoBounds,
+                        layout)
                 .with(
                         RecoveryPointReport.notes(mirror, point),
                         Map.of(RECOVERY_POINT, RecoveryPointReport.summary(point)));
@@ -99,13 +111,14 @@ public record ChangeReport(
                 recoveryPoint,
                 findings,
                 loss,
-                rpoBounds);
+                rpoBounds,
+                layout);
     }
 
     /** Returns the same with other results. */
     public ChangeReport withPartitions(List<PartitionResult> results) {
         return new ChangeReport(
-                verb, mirror, phase, steps, results, notes, details, recoveryPoint, findings, loss, rpoBounds);
+                verb, mirror, phase, steps, results, notes, details, recoveryPoint, findings, loss, rpoBounds, layout);
     }
 
     /** Returns the same with further findings. */
@@ -121,13 +134,78 @@ public record ChangeReport(
                 recoveryPoint,
                 Stream.concat(findings.stream(), more.stream()).distinct().toList(),
                 loss,
-                rpoBounds);
+                rpoBounds,
+                layout);
     }
 
     /** Returns the same with the typed form of the loss that its details state. */
     public ChangeReport withLoss(Figure figure, List<RpoBound> bounds) {
         return new ChangeReport(
-                verb, mirror, phase, steps, partitions, notes, details, recoveryPoint, findings, figure, bounds);
+                verb,
+                mirror,
+                phase,
+                steps,
+                partitions,
+                notes,
+                details,
+                recoveryPoint,
+                findings,
+                figure,
+                bounds,
+                layout);
+    }
+
+    private ChangeReport withLayout(Layout other) {
+        return new ChangeReport(
+                verb,
+                mirror,
+                phase,
+                steps,
+                partitions,
+                notes,
+                details,
+                recoveryPoint,
+                findings,
+                loss,
+                rpoBounds,
+                other);
+    }
+
+    /** Returns the same for a move that makes topics writable, with the step that follows its success. */
+    public ChangeReport opening(String next) {
+        return withLayout(new Layout(layout.lost(), next, layout.remedy(), true, layout.folded()));
+    }
+
+    /** Returns the same for another move, with the step that follows its success. */
+    public ChangeReport withNext(String next) {
+        return withLayout(new Layout(layout.lost(), next, layout.remedy(), layout.opened(), layout.folded()));
+    }
+
+    /** Returns the same with the next step whatever the result is. Documents have it among the notes. */
+    public ChangeReport withRemedy(String remedy) {
+        String note = "what to do: " + remedy;
+        return with(List.of(note), Map.of()).withRemedy(remedy, note);
+    }
+
+    /** Returns the same with a next step that replaces one of the notes in the text. */
+    public ChangeReport withRemedy(String remedy, String note) {
+        return withLayout(new Layout(layout.lost(), layout.next(), remedy, layout.opened(), layout.folded())
+                .folding(List.of(note), ""));
+    }
+
+    /** Returns the same with a clause that states the loss in the text. */
+    public ChangeReport withLost(String lost) {
+        return withLayout(new Layout(lost, layout.next(), layout.remedy(), layout.opened(), layout.folded()));
+    }
+
+    /** Returns the same with notes and keys of details that one line replaces in a summary; an empty one if the text already says it. */
+    public ChangeReport folding(Collection<String> entries, String replacement) {
+        return withLayout(layout.folding(entries, replacement));
+    }
+
+    /** Returns the same with a series of notes or keys of details, worst first, of which a summary lists only the first few. */
+    public ChangeReport abridging(Collection<String> entries, String noun) {
+        return folding(entries.stream().skip(Screen.SOME).toList(), Screen.more(entries.size() - Screen.SOME, noun));
     }
 
     /** Returns whether every partition has reached its goal. */
@@ -179,7 +257,7 @@ public record ChangeReport(
         return phase == Phase.OUT_OF_TIME ? count + " when the timeout expired" : count;
     }
 
-    private List<PartitionResult> missing() {
+    List<PartitionResult> missing() {
         return partitions.stream()
                 .filter(partition -> partition.arrived() != GoalStatus.YES)
                 .toList();
@@ -187,28 +265,11 @@ public record ChangeReport(
 
     @Override
     public String print() {
-        var lines = new ArrayList<String>();
-        lines.add(summary());
-        if (phase == Phase.DRY_RUN) {
-            steps.forEach(step -> lines.add("  would " + step));
-        }
-        details.forEach((key, value) -> lines.add("  " + key + ": " + value));
-        MoveFinding.lines(findings).forEach(line -> lines.add("  " + line));
-        notes.forEach(note -> lines.add("  " + note));
-        if (!missing().isEmpty()) {
-            lines.add(table());
-        }
-        return String.join(System.lineSeparator(), lines);
+        return print(false);
     }
 
-    private String table() {
-        var table = new TextTable("PARTITION", "STATE", "PROGRESS", "REASON");
-        missing()
-                .forEach(row -> table.row(
-                        row.topic() + (row.partition() == PartitionResult.WHOLE_TOPIC ? "" : "-" + row.partition()),
-                        row.state(),
-                        row.arrived(),
-                        row.reason() + (row.remedy().isEmpty() ? "" : "; what to do: " + row.remedy())));
-        return table.toString();
+    @Override
+    public String print(boolean all) {
+        return new ChangeText(this, all).print();
     }
 }

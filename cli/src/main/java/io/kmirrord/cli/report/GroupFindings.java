@@ -5,6 +5,7 @@ import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.Explanation.Finding;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import java.util.ArrayList;
@@ -81,8 +82,7 @@ final class GroupFindings {
                 .sum();
         return skipped > mirror.notSynced().size()
                 || mirror.notSynced().stream()
-                        .anyMatch(one ->
-                                WIDE_KINDS.contains(one.kind()) || one.reason().equals("NOT_MIRRORING"));
+                        .anyMatch(one -> WIDE_KINDS.contains(one.kind()) || SyncReason.NOT_MIRRORING.is(one.reason()));
     }
 
     private static boolean matches(List<String> patterns, String group) {

@@ -1,41 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.Cause;
+import io.kmirrord.statemachine.assessment.Causes;
 import io.kmirrord.statemachine.assessment.FindingCode;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.Health;
+import io.kmirrord.statemachine.assessment.MoveRule;
+import io.kmirrord.statemachine.assessment.MoveTable;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Lays out a mirror for a terminal of 80 columns: the verdict, then what is wrong, then partitions if they are wanted. Pure. */
+/** Puts the state of a mirror on a {@link Screen}. For one thread. */
 final class MirrorText {
     private static final String ABSENT = "-";
-    /** Lines of one kind that are printed unless all are wanted. */
-    private static final int SOME = 5;
-
-    /** Findings whose details and remedies are in other sections. */
-    private static final Set<FindingCode> EXPLAINED = EnumSet.of(
-            FindingCode.SOURCE_UNREACHABLE,
-            FindingCode.PARTITION_FAILED,
-            FindingCode.NOT_IN_DESIRED_STATE,
-            FindingCode.TOPIC_MISSING,
-            FindingCode.WRITTEN_AT_SOURCE,
-            FindingCode.NOT_SYNCED);
-
     private final MirrorReport mirror;
     private final boolean all;
-    private final List<String> lines = new ArrayList<>();
 
     private MirrorText(MirrorReport mirror, boolean all) {
         this.mirror = mirror;
@@ -43,26 +39,90 @@ final class MirrorText {
     }
 
     /**
-     * @param table whether partitions are listed that are as they should be
+     * @param detailed whether the partitions and the daemons' messages are listed
      * @param all whether nothing is shortened
      */
-    static String of(MirrorReport mirror, boolean table, boolean all) {
-        var text = new MirrorText(mirror, all);
-        text.head();
-        if (table && !mirror.topics().isEmpty()) {
-            text.lines.add("");
-            text.lines.add(text.table());
-        }
-        text.problems();
-        text.findings();
-        text.some(text.gaps());
-        text.some(text.held());
-        text.notSynced();
-        return String.join(System.lineSeparator(), text.lines);
+    static String of(MirrorReport mirror, boolean detailed, boolean all) {
+        return new MirrorText(mirror, all).print(detailed);
     }
 
-    private void head() {
-        lines.add(Verdict.of(mirror));
+    private String print(boolean detailed) {
+        CauseRows words =
+                new CauseRows(new FindingReport.About(mirror.mirror(), mirror.evidence(), mirror.sourceAwaySince()));
+        List<Cause> causes = Causes.of(entries(detailed), mirror.evidence());
+        Map<String, TopicReport> topics =
+                mirror.topics().stream().collect(Collectors.toMap(TopicReport::topic, topic -> topic));
+        // The headline then says everything.
+        boolean onlyOutage = !detailed
+                && Verdict.isSourceDown(mirror)
+                && causes.stream()
+                        .allMatch(cause -> cause.main().rule() == MoveRule.NO_SOURCE
+                                || cause.main().rule() == MoveRule.LAG);
+        List<CauseRow> rows = causes.stream()
+                .filter(cause -> !onlyOutage && cause.main().finding().code() != FindingCode.SOURCE_UNREACHABLE)
+                .flatMap(cause -> words.of(cause).stream()
+                        .map(row ->
+                                withFailure(row, cause, topics.get(row.items().topic()))))
+                .toList();
+        Screen screen = new Screen(Verdict.of(mirror, causes, words), all);
+        screen.head(head());
+        if (detailed && !mirror.topics().isEmpty()) {
+            screen.table(table());
+        }
+        screen.causes(rows, false);
+        screen.paragraph(screen.some(gaps()));
+        screen.paragraph(screen.some(held()));
+        screen.paragraph(notSynced(detailed));
+        screen.paragraph(ReadinessReport.reminder(mirror).stream().toList());
+        if (!causes.isEmpty() && mirror.evidence().partitions().stream().anyMatch(PartitionEvidence::isActive)) {
+            screen.closing(
+                    PlanReport.LOST, Figure.of(mirror.assessment().loss()).text() + MoveFinding.uncounted(rows));
+        }
+        if (Verdict.isSourceDown(mirror)) {
+            screen.closing("Next", FindingCode.SOURCE_UNREACHABLE.remedy(mirror.mirror()));
+        } else if (!rows.isEmpty() && !all) {
+            screen.closing(
+                    "Next",
+                    "start with the first cause; `mirrorctl describe " + mirror.mirror()
+                            + " --all` shows all details and remedies");
+        }
+        return screen.print();
+    }
+
+    /** Leaves out missing evidence next to known problems, which usually cause it, and failures that repeat the source's outage. */
+    private List<MoveTable.Entry> entries(boolean detailed) {
+        return Verdict.isEmpty(mirror)
+                ? List.of()
+                : MoveTable.entries(mirror.evidence()).stream()
+                        .filter(entry -> mirror.health() == Health.UNKNOWN || entry.severity() != Health.UNKNOWN)
+                        .filter(entry -> detailed
+                                || !Verdict.isSourceDown(mirror)
+                                || entry.rule() != MoveRule.NO_SOURCE
+                                || entry.finding().code() != FindingCode.PARTITION_FAILED)
+                        .toList();
+    }
+
+    /** Adds the daemon's message about the first failed partition. */
+    private static CauseRow withFailure(CauseRow row, Cause cause, @Nullable TopicReport topic) {
+        if (topic != null && cause.main().finding().code() == FindingCode.PARTITION_FAILED) {
+            for (PartitionReport partition : topic.partitions()) {
+                FailureReport failure = partition.failure();
+                if (failure != null
+                        && failure.code().equals(cause.main().finding().reason())) {
+                    return row.with(
+                            row.codes(),
+                            List.of(
+                                    topic.topic() + "-" + partition.partition() + ": " + failure.detail() + "; "
+                                            + failure.retry(),
+                                    "what to do: " + failure.whatToDo()));
+                }
+            }
+        }
+        return row;
+    }
+
+    private List<String> head() {
+        List<String> lines = new ArrayList<>();
         lines.add("source " + mirror.source()
                 + (mirror.sourceClusterId() == null ? "" : ", cluster " + mirror.sourceClusterId()));
         if (!mirror.includes().isEmpty()) {
@@ -73,6 +133,9 @@ final class MirrorText {
         if (pointAgeMs != null) {
             lines.add("consistent recovery point " + Durations.text(pointAgeMs) + " old");
         }
+        return lines.stream()
+                .map(line -> all ? line : Texts.withShortLists(line))
+                .toList();
     }
 
     private String table() {
@@ -97,44 +160,6 @@ final class MirrorText {
 
     private static String text(@Nullable Object value) {
         return value == null ? ABSENT : value.toString();
-    }
-
-    private void problems() {
-        for (var problem : mirror.problems()) {
-            lines.add("");
-            lines.add(problem.reason() + ": "
-                    + (all ? String.join(", ", problem.partitions()) : Texts.some(problem.partitions())));
-            if (!problem.detail().isEmpty()) {
-                lines.add("  " + problem.detail());
-            }
-            if (!problem.whatToDo().isEmpty()) {
-                lines.add("  what to do: " + problem.whatToDo());
-            }
-        }
-    }
-
-    private void findings() {
-        Set<FindingCode> explained = EnumSet.copyOf(EXPLAINED);
-        for (FindingReport finding : Verdict.shown(mirror)) {
-            if (explained.add(finding.code())) {
-                lines.add("");
-                lines.add(finding.code() + ": "
-                        + (finding.scope().isEmpty()
-                                ? finding.text()
-                                : all ? String.join(", ", finding.scope()) : Texts.some(finding.scope())));
-                lines.add("  what to do: " + finding.remedy());
-            }
-        }
-    }
-
-    private void some(List<String> sentences) {
-        if (!sentences.isEmpty()) {
-            lines.add("");
-        }
-        sentences.stream().limit(all ? Long.MAX_VALUE : SOME).forEach(lines::add);
-        if (!all && sentences.size() > SOME) {
-            lines.add("and " + (sentences.size() - SOME) + " more; --all shows them");
-        }
     }
 
     private List<String> gaps() {
@@ -167,26 +192,35 @@ final class MirrorText {
         return sentences;
     }
 
-    private void notSynced() {
-        Set<String> hidden = !all && Verdict.isSourceDown(mirror) ? SkipReasons.OUTAGE : Set.of();
-        some(mirror.notSynced().stream()
-                .filter(one -> !hidden.contains(one.reason()))
-                // Only a few are printed: missing topics first, notes last.
-                .sorted(Comparator.comparing((Skipped one) -> !SkipReasons.isProblem(one.reason()))
+    /** Returns the daemons' messages about skipped items. A summary has only the notes, because the problems are among its causes. */
+    private List<String> notSynced(boolean detailed) {
+        boolean outage = Verdict.isSourceDown(mirror);
+        Predicate<String> wanted = reason ->
+                (outage && SyncReason.OUTAGE.contains(reason)) ? all : (detailed || !SyncReason.isProblem(reason));
+        Set<String> printed = new HashSet<>();
+        List<Skipped> shown = mirror.notSynced().stream()
+                .filter(one -> wanted.test(one.reason()))
+                // Discovery and each sync report the same outage.
+                .filter(one -> !SyncReason.OUTAGE.contains(one.reason()) || printed.add(outage ? "" : one.text()))
+                .filter(one -> detailed || printed.add(one.reason()))
+                .sorted(Comparator.comparing((Skipped one) -> !SyncReason.isProblem(one.reason()))
                         .thenComparing(one -> !one.kind().equals("topic")))
-                .map(one ->
-                        "not synced: " + one.kind() + " " + one.name() + " " + one.text() + " (" + one.reason() + ")")
-                .toList());
-        var more = new TreeMap<>(mirror.notSyncedCounts());
-        mirror.notSynced().forEach(one -> more.computeIfPresent(one.reason(), (reason, count) -> count - 1));
-        more.keySet().removeAll(hidden);
-        more.values().removeIf(count -> count <= 0);
+                .limit(all ? Long.MAX_VALUE : Screen.SOME)
+                .toList();
+        List<String> lines = new ArrayList<>();
+        Map<String, Integer> more = new TreeMap<>(mirror.notSyncedCounts());
+        for (Skipped one : shown) {
+            lines.add("not synced: " + one.kind() + " " + one.name() + " " + one.text() + " (" + one.reason() + ")");
+            more.computeIfPresent(one.reason(), (reason, count) -> count - 1);
+        }
+        more.entrySet().removeIf(one -> one.getValue() <= 0 || !wanted.test(one.getKey()));
         if (!more.isEmpty()) {
             lines.add("not synced: "
-                    + more.values().stream().mapToInt(Integer::intValue).sum() + " more: "
+                    + more.values().stream().mapToLong(Integer::longValue).sum() + " more: "
                     + more.entrySet().stream()
                             .map(one -> one.getValue() + " " + one.getKey())
                             .collect(Collectors.joining(", ")));
         }
+        return lines;
     }
 }

@@ -4,6 +4,9 @@ package io.kmirrord.cli.report;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.Cause;
+import io.kmirrord.statemachine.assessment.Causes;
+import io.kmirrord.statemachine.assessment.Consequence;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Move;
@@ -11,11 +14,13 @@ import io.kmirrord.statemachine.assessment.MoveEffect;
 import io.kmirrord.statemachine.assessment.MoveRule;
 import io.kmirrord.statemachine.assessment.MoveTable;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param name what {@code --accept} takes
  * @param consequence a clause that says what the finding means for the move
  * @param remedy null unless it blocks: the remedies for a standby can discard the writes of an active cluster
+ * @param causes those that this finding explains; none if it only repeats another finding
  */
 public record MoveFinding(
         FindingCode code,
@@ -37,7 +43,8 @@ public record MoveFinding(
         String text,
         String consequence,
         @Nullable String remedy,
-        @JsonIgnore MoveRule rule) {
+        @JsonIgnore MoveRule rule,
+        @JsonIgnore List<CauseRow> causes) {
     private static final Pattern PARTITION_SUFFIX = Pattern.compile("-[0-9]+$");
 
     /** Returns the findings that are relevant to a move which has not changed anything yet. */
@@ -55,26 +62,33 @@ public record MoveFinding(
     }
 
     private static List<MoveFinding> of(Move move, FindingReport.About mirror, Set<String> accepted) {
+        List<MoveTable.Entry> entries = MoveTable.entries(move, mirror.evidence()).stream()
+                .filter(entry -> entry.rule().on(move) != MoveEffect.IRRELEVANT)
+                .toList();
+        List<Cause> causes = Causes.of(entries, mirror.evidence());
+        CauseRows rows = new CauseRows(mirror);
         List<MoveFinding> findings = new ArrayList<>();
-        for (MoveTable.Entry entry : MoveTable.entries(move, mirror.evidence())) {
+        for (MoveTable.Entry entry : entries) {
             MoveEffect effect = entry.rule().on(move);
             if (effect == MoveEffect.BLOCKS && accepted.contains(entry.name())) {
                 effect = MoveEffect.ACCEPTED;
             }
-            if (effect != MoveEffect.IRRELEVANT) {
-                FindingReport words = FindingReport.of(entry.finding(), mirror);
-                findings.add(new MoveFinding(
-                        words.code(),
-                        words.reason(),
-                        entry.name(),
-                        effect,
-                        words.count(),
-                        words.scope(),
-                        words.text(),
-                        entry.rule().why(),
-                        effect == MoveEffect.BLOCKS ? words.remedy() : null,
-                        entry.rule()));
-            }
+            FindingReport words = rows.words(entry);
+            findings.add(new MoveFinding(
+                    words.code(),
+                    words.reason(),
+                    entry.name(),
+                    effect,
+                    words.count(),
+                    words.scope(),
+                    words.text(),
+                    entry.rule().why(),
+                    effect == MoveEffect.BLOCKS ? words.remedy() : null,
+                    entry.rule(),
+                    causes.stream()
+                            .filter(cause -> cause.main().equals(entry))
+                            .flatMap(cause -> rows.of(cause).stream())
+                            .toList()));
         }
         return findings;
     }
@@ -91,7 +105,7 @@ public record MoveFinding(
 
     /** Returns this with an effect that does not block. */
     public MoveFinding with(MoveEffect other) {
-        return new MoveFinding(code, reason, name, other, count, scope, text, consequence, null, rule);
+        return new MoveFinding(code, reason, name, other, count, scope, text, consequence, null, rule, causes);
     }
 
     /** Returns whether records may be missing for another reason than lag, so that neither offsets nor an RPO limit bound the loss. */
@@ -115,18 +129,52 @@ public record MoveFinding(
         return name + " (" + (scope.isEmpty() ? text : Texts.some(scope) + unnamed) + "): " + consequence;
     }
 
-    /** Returns one line for each finding. Findings of the whole mirror that differ only in their subject share a line. */
-    static List<String> lines(List<MoveFinding> findings) {
-        Map<String, String> lines = new LinkedHashMap<>();
-        for (MoveFinding one : findings) {
-            String label = switch (one.effect) {
-                case BLOCKS -> "blocked by ";
-                case INCOMPLETE -> "incomplete: ";
-                case ACCEPTED -> "accepted: ";
-                case REPORTED, IRRELEVANT -> "warning: ";
-            };
-            lines.putIfAbsent(one.name + one.scope, label + one.clause());
-        }
-        return List.copyOf(lines.values());
+    /** Returns a headline, followed by a summary of the findings, for the message of an error. */
+    public static String listing(String headline, List<MoveFinding> findings) {
+        Screen screen = new Screen(headline, false);
+        screen.causes(rows(findings), false);
+        return screen.print();
+    }
+
+    /** Returns the causes with their effects. Only one that blocks keeps its advice, because the cluster is then still a standby. */
+    static List<CauseRow> rows(List<MoveFinding> findings) {
+        Set<String> blocking = names(findings, MoveEffect.BLOCKS);
+        Set<String> accepted = names(findings, MoveEffect.ACCEPTED);
+        return findings.stream()
+                .flatMap(one -> one.causes.stream()
+                        .map(row -> row.with(
+                                row.codes().stream()
+                                        .sorted(Comparator.comparing(code -> !blocking.contains(code)))
+                                        .map(code -> (blocking.contains(code)
+                                                        ? "blocked by "
+                                                        : accepted.contains(code) ? "accepted: " : "")
+                                                + code)
+                                        .toList(),
+                                one.blocks() ? row.advice() : List.of())))
+                .distinct()
+                .toList();
+    }
+
+    private static Set<String> names(List<MoveFinding> findings, MoveEffect effect) {
+        return findings.stream()
+                .filter(one -> one.effect == effect)
+                .map(MoveFinding::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the next step of a plan that findings block. */
+    static Optional<String> unblocking(String mirror, List<MoveFinding> findings) {
+        return findings.stream().noneMatch(MoveFinding::blocks)
+                ? Optional.empty()
+                : Optional.of(
+                        "resolve what blocks the move (see `mirrorctl describe " + mirror
+                                + "`), or select the other topics with --topics; --accept overrides a finding if its topics are replicating");
+    }
+
+    /** Returns the addition to a figure of the loss, which counts only what follows the ends of the logs. */
+    static String uncounted(List<CauseRow> rows) {
+        return rows.stream().anyMatch(row -> row.consequence() == Consequence.DIFFERENT)
+                ? ", not counting the differences above"
+                : "";
     }
 }

@@ -73,7 +73,8 @@ record PartitionReport(
         Quantity.Certainty certainty,
         @Nullable String asOf,
         boolean sourceConfirmed,
-        @JsonIgnore Rates rates) {
+        @JsonIgnore Rates rates,
+        @JsonIgnore boolean deleted) {
 
     static PartitionReport of(
             Observation seen, StateView.DesiredTopic desired, PartitionEvidence evidence, int maxAttempts) {
@@ -85,11 +86,14 @@ record PartitionReport(
         Figure figure = Figure.of(Loss.lag(evidence));
         Long lag = figure.offsets();
         Rates rates = Rates.of(progress, evidence.source());
+        // A deleted partition has no leader that could replace its last state and offset.
+        boolean outdated = evidence.local().deleted();
         return new PartitionReport(
                 partition,
-                (state == null ? StateName.UNKNOWN : state.state()).name(),
+                (state == null || (outdated && state.state() != StateName.FAILED) ? StateName.UNKNOWN : state.state())
+                        .name(),
                 known(evidence.source().offset()),
-                known(evidence.local().end()),
+                outdated ? null : known(evidence.local().end()),
                 lag,
                 lag == null
                         ? null
@@ -122,7 +126,8 @@ record PartitionReport(
                 figure.certainty(),
                 figure.asOf(),
                 evidence.source().isCurrent(),
-                rates);
+                rates,
+                Reason.isDeleted(desired, state != null, seen.topics().get(desired.topic())));
     }
 
     private static @Nullable Long bytes(long records, double bytesPerRecord) {
@@ -139,7 +144,7 @@ record PartitionReport(
     }
 
     boolean isFailed() {
-        return failure != null || reason.startsWith(Reason.DELETED);
+        return failure != null || deleted;
     }
 
     private static @Nullable Long known(long value) {

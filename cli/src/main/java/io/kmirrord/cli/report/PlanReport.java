@@ -8,17 +8,25 @@ import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.Consequence;
+import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.FindingCode;
-import io.kmirrord.statemachine.assessment.Quantity;
-import io.kmirrord.statemachine.assessment.SkipReasons;
+import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  * @param missingTopics matching topics that are not replicated, or only in part
  * @param warnings other findings, and consequences of the operation
  * @param findings with their effects on the operation
- * @param notes the warnings that are not findings
- * @param opened topics that would become writable
+ * @param assessed the mirror that the plan is about
+ * @param notes the warnings that are neither findings nor about single topics
  */
 public record PlanReport(
         String verb,
@@ -60,13 +68,10 @@ public record PlanReport(
         List<String> missingTopics,
         List<String> warnings,
         List<MoveFinding> findings,
-        @JsonIgnore List<String> notes,
-        @JsonIgnore int opened)
+        @JsonIgnore MirrorReport assessed,
+        @JsonIgnore List<String> notes)
         implements Report {
-    private static final int GROUPS_SHOWN = 10;
-
-    private static final String EXACTLY_ONCE =
-            "exactly-once applications, including Kafka Streams, can have wrong state after a failover, without any error; keep them stopped until you have rebuilt it: /usr/share/doc/kmirrord/runbooks/failover.md#recover-exactly-once-applications";
+    static final String LOST = "Lost in a failover now";
 
     /**
      * Reads it off what is known of a mirror.
@@ -80,7 +85,7 @@ public record PlanReport(
             String destinationClusterId,
             Map<TopicPartition, Long> open,
             Heartbeats heartbeats,
-            List<String> furtherNotes) {
+            List<String> notes) {
         var live = mirror.topics().stream()
                 .filter(topic -> !topic.desired().equals("STOPPED"))
                 .toList();
@@ -89,7 +94,9 @@ public record PlanReport(
         for (var topic : live) {
             for (var row : topic.partitions()) {
                 var leader = row.leader();
-                var reason = leader == null ? "has no leader" : heartbeats.problem(leader);
+                var reason = !topic.reason().isEmpty()
+                        ? topic.reason()
+                        : leader == null ? "has no leader" : heartbeats.problem(leader);
                 if (reason.isEmpty() && underMinIsr.contains(topic.topic() + "-" + row.partition())) {
                     reason = "has fewer in-sync replicas than min.insync.replicas";
                 }
@@ -110,8 +117,7 @@ public record PlanReport(
         transactions.values().removeIf(offset -> offset < 0);
         var partitions =
                 live.stream().flatMap(topic -> topic.partitions().stream()).toList();
-        List<String> notes = Stream.concat(notes(verb, mirror).stream(), furtherNotes.stream())
-                .toList();
+
         return new PlanReport(
                 verb,
                 mirror.mirror(),
@@ -131,10 +137,12 @@ public record PlanReport(
                         .filter(one -> one.isActive() && one.local().isMinIsrUnknown())
                         .count(),
                 scope(mirror, FindingCode.TOPIC_MISSING),
-                Stream.concat(texts(mirror, findings), notes.stream()).toList(),
+                Stream.of(texts(mirror, findings), older(mirror, SyncReason.SOURCE_ONLY), notes.stream())
+                        .flatMap(texts -> texts)
+                        .toList(),
                 findings,
-                notes,
-                live.size());
+                mirror,
+                notes);
     }
 
     private static Stream<String> texts(MirrorReport mirror, List<MoveFinding> findings) {
@@ -143,13 +151,10 @@ public record PlanReport(
                 .map(FindingReport::text);
     }
 
-    private static List<String> notes(String verb, MirrorReport mirror) {
-        return Stream.concat(
-                        mirror.notSynced().stream()
-                                .filter(one -> SkipReasons.SOURCE_ONLY.contains(one.reason()))
-                                .map(one -> one.kind() + " " + one.name() + " " + one.text()),
-                        verb.equals("failover") ? Stream.of(EXACTLY_ONCE) : Stream.empty())
-                .toList();
+    private static Stream<String> older(MirrorReport mirror, Set<String> reasons) {
+        return mirror.notSynced().stream()
+                .filter(one -> reasons.contains(one.reason()))
+                .map(one -> one.kind() + " " + one.name() + " " + one.fact());
     }
 
     private static List<String> scope(MirrorReport mirror, FindingCode code) {
@@ -161,93 +166,135 @@ public record PlanReport(
 
     @Override
     public String print() {
+        return print(false);
+    }
+
+    @Override
+    public String print(boolean all) {
         if (topics.isEmpty()) {
             return verb + " " + mirror + " would change nothing: the mirror has no active topics";
         }
-        var lines = new ArrayList<String>();
-        lines.add(verb + " " + mirror + " would make " + Plural.of(opened, "topic") + " from cluster "
-                + (sourceClusterId == null ? "(unknown)" : sourceClusterId) + " writable in cluster "
-                + destinationClusterId);
-        lines.add("");
-        lines.add(missing());
-        if (loss.reason() != null) {
-            lines.add((loss.offsets() == null ? "reason: " : "there may be more: ") + loss.reason());
-        }
-        if (loss.offsets() != null && !loss.offsets().equals(total.records())) {
-            lines.add("including gaps" + (missingTopics.isEmpty() ? "" : " and missing topics") + ", the loss is "
-                    + loss.text());
-        }
-        if (!missingTopics.isEmpty()) {
-            lines.add("matching topics that are not replicated, or only in part: " + Texts.some(missingTopics));
-        }
-        lines.add(written());
-        lines.add(transactions());
-        lines.add(readiness());
-        blocked.forEach((reason, names) -> lines.add("  " + reason + ": " + Texts.some(names)));
-        if (!groups.isEmpty()) {
-            lines.add("consumer groups whose offsets are not synced:");
-            groups.stream()
-                    .limit(GROUPS_SHOWN)
-                    .map(group -> "  " + group.name() + " " + group.text())
-                    .forEach(lines::add);
-            if (groups.size() > GROUPS_SHOWN) {
-                lines.add("  and " + (groups.size() - GROUPS_SHOWN) + " more; run `mirrorctl describe " + mirror
-                        + " --all`");
+        List<TopicReport> present = assessed.topics().stream()
+                .filter(topic ->
+                        !topic.desired().equals("STOPPED") && topic.reason().isEmpty())
+                .toList();
+        Screen screen = new Screen(
+                verb + " " + mirror + (findings.stream().anyMatch(MoveFinding::blocks) ? " is blocked; it" : "")
+                        + " would make " + Plural.of(present.size(), "topic") + " from cluster "
+                        + (sourceClusterId == null ? "(unknown)" : sourceClusterId) + " writable in cluster "
+                        + destinationClusterId,
+                all);
+        List<CauseRow> rows = MoveFinding.rows(findings);
+        List<CauseRow> waiting = waiting(present);
+        Map<String, List<CauseRow>> explained = rows.stream()
+                .filter(row -> row.consequence() == Consequence.NOT_READY)
+                .collect(Collectors.groupingBy(row -> row.items().topic()));
+        screen.causes(
+                Stream.concat(
+                                rows.stream(),
+                                waiting.stream()
+                                        .filter(one -> explained
+                                                .getOrDefault(one.items().topic(), List.of())
+                                                .stream()
+                                                .noneMatch(row -> row.items()
+                                                        .includes(
+                                                                one.items().topic(),
+                                                                one.items()
+                                                                        .names()
+                                                                        .get(0)))))
+                        .toList(),
+                false);
+        List<String> facts = new ArrayList<>();
+        notes.forEach(note -> facts.add("warning: " + note));
+        facts.addAll(List.of(written(), transactions(), readiness(!waiting.isEmpty())));
+        facts.addAll(screen.some(groups.stream()
+                .filter(group -> all || !SyncReason.isProblem(group.reason()))
+                .map(group -> "offsets not synced: group " + group.name() + " " + group.text())
+                .toList()));
+        facts.addAll(screen.some(
+                older(assessed, Set.of(SyncReason.OLDER_ON_SOURCE.name())).toList()));
+        screen.facts(facts);
+        screen.paragraph(table(all));
+        screen.closing(isPromotion() ? "Not replicated" : LOST, lost(rows));
+        screen.closing("Next", next());
+        return screen.print();
+    }
+
+    private boolean isPromotion() {
+        return verb.equals(Move.PROMOTE.command());
+    }
+
+    /** Returns the blocked partitions that exist. The findings do not say that a FAILED one also lacks its leader or daemon. */
+    private List<CauseRow> waiting(List<TopicReport> present) {
+        Map<String, String> topicOf = new HashMap<>();
+        for (TopicReport topic : present) {
+            topic.partitions().forEach(row -> topicOf.put(topic.topic() + "-" + row.partition(), topic.topic()));
+            if (topic.partitions().isEmpty()) {
+                topicOf.put(topic.topic(), topic.topic());
             }
         }
-        lines.addAll(findingsAndWarnings());
-        String table = table();
-        if (!table.isEmpty()) {
-            lines.add("");
-            lines.add(table);
-        }
-        return String.join(System.lineSeparator(), lines);
+        FindingCode code = FindingCode.NOT_IN_DESIRED_STATE;
+        List<CauseRow> rows = new ArrayList<>();
+        blocked.forEach((reason, names) -> names.forEach(name -> Optional.ofNullable(topicOf.get(name))
+                .ifPresent(topic -> rows.add(new CauseRow(
+                        Consequence.NOT_READY,
+                        code.severity(),
+                        CauseRow.Items.partitions(topic, List.of(name)),
+                        reason,
+                        reason,
+                        List.of(code.name()),
+                        List.of())))));
+        return rows;
     }
 
-    private List<String> findingsAndWarnings() {
-        List<String> lines = new ArrayList<>(MoveFinding.lines(findings));
-        if (findings.stream().anyMatch(MoveFinding::blocks)) {
-            lines.add(
-                    "what to do: follow the advice of `mirrorctl describe " + mirror
-                            + "`, or select the other topics with --topics; --accept overrides a finding if its topics are replicating");
+    private String lost(List<CauseRow> rows) {
+        Long offsets = loss.offsets();
+        if (offsets == null) {
+            return "unknown, because " + loss.reason();
         }
-        notes.forEach(warning -> lines.add("warning: " + warning));
-        return lines;
-    }
-
-    private String missing() {
-        var records = total.records();
-        if (records == null) {
-            return "the number of records that are not replicated is unknown";
-        }
-        boolean exact = total.certainty() == Quantity.Certainty.EXACT;
         List<String> details = new ArrayList<>();
-        if (records > 0 && total.bytes() != null) {
+        if (!offsets.equals(total.records())) {
+            details.add("including gaps" + (missingTopics.isEmpty() ? "" : " and missing topics"));
+        } else if (offsets > 0 && total.bytes() != null) {
             details.add("about " + Sizes.text(total.bytes()));
         }
         if (total.behindMs() != null && total.behindMs() > 0) {
             details.add(Durations.text(total.behindMs()) + " behind");
         }
-        var amount = (exact ? "" : "at least ") + Plural.of(records, "record") + " not replicated"
-                + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")")
-                + (exact ? ", as read from the source at " : " as of ") + total.asOf()
-                + (total.unknown() == 0 ? "" : ", unknown for " + Plural.of(total.unknown(), "partition"));
-        if (records == 0) {
-            return amount;
+        if (total.unknown() > 0) {
+            details.add("unknown for " + Plural.of(total.unknown(), "partition"));
         }
-        return amount
-                + (verb.equals("promote")
-                        ? "; promote would not stop the mirror while records are missing"
-                        : "; unreplicated records would be lost");
+        return loss.text()
+                + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")")
+                + MoveFinding.uncounted(rows)
+                + (loss.reason() == null ? "" : "; there may be more: " + loss.reason());
     }
 
-    private String readiness() {
-        if (!blocked.isEmpty()) {
-            return "blocked partitions; they become writable automatically once the cause is resolved:";
+    private String next() {
+        if (isPromotion()) {
+            return MoveFinding.unblocking(mirror, findings)
+                    .orElse(
+                            "stop the clients on the source, then run promote, which waits until the replication lag is zero");
         }
+        String failover = PlainFailover.ignoresProtection(assessed.config())
+                ? "preview `mirrorctl plan failover " + mirror + " --consistent`, and run failover with --consistent"
+                : "run failover, which cannot be undone";
+        return assessed.evidence().coverage() instanceof Evidence.Listed
+                ? "the source responds, so prefer switchover or promote, which wait for its records. Otherwise "
+                        + failover
+                : "if the source is lost, " + failover;
+    }
+
+    private String readiness(boolean waiting) {
+        if (waiting) {
+            return isPromotion()
+                    ? "promote waits up to --timeout for partitions that lack a leader, a daemon or in-sync replicas"
+                    : "partitions that lack a leader, a daemon or in-sync replicas become writable automatically once they have them";
+        }
+        String every = blocked.isEmpty() ? "every partition" : "every existing partition";
         return readinessUnknown == 0
-                ? "every partition has a leader, a running daemon and enough in-sync replicas"
-                : "every partition has a leader and a running daemon; min.insync.replicas could not be checked for "
+                ? every + " has a leader, a running daemon and enough in-sync replicas"
+                : every + " has a leader and a running daemon; min.insync.replicas could not be checked for "
                         + Plural.of(readinessUnknown, "partition");
     }
 
@@ -272,16 +319,32 @@ public record PlanReport(
                 : "the daemons saw no writes to the source in the last few minutes; producers may still be running";
     }
 
-    private String table() {
-        var table = new TextTable("TOPIC", "RECORDS", "BYTES", "BEHIND", "WRITTEN/S");
-        topics.stream()
+    /** A summary lists the topics with the most unreplicated records. */
+    private List<String> table(boolean all) {
+        List<TopicLag> lagging = topics.stream()
                 .filter(topic -> topic.records() == null || topic.records() > 0)
+                .sorted(Comparator.comparingLong((TopicLag topic) -> Objects.requireNonNullElse(topic.records(), 0L))
+                        .reversed())
+                .toList();
+        int shown = all ? lagging.size() : Math.min(lagging.size(), Screen.SOME);
+        TextTable table = new TextTable("TOPIC", "RECORDS", "BYTES", "BEHIND", "WRITTEN/S");
+        lagging.subList(0, shown)
                 .forEach(topic -> table.row(
                         topic.topic(),
                         topic.records() == null ? "-" : topic.records(),
                         Sizes.text(topic.bytes()),
                         Durations.behind(topic.behindMs()),
                         topic.writeRate()));
-        return table.isEmpty() ? "" : table.toString();
+        if (shown == lagging.size()) {
+            return shown == 0 ? List.of() : List.of(table.toString());
+        }
+        long unknown = lagging.stream()
+                .skip(shown)
+                .filter(topic -> topic.records() == null)
+                .count();
+        return List.of(
+                table.toString(),
+                Screen.more(lagging.size() - shown, "topic")
+                        + (unknown == 0 ? "" : "; unknown for " + unknown + " of them"));
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
@@ -9,6 +11,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param recoveryPoint the oldest point of the sets, with the totals of all; null if an earlier request has completed the failover
  * @param left the mirror's other running topics
  * @param command the failover with the confirmation that it needs; null if it needs no further one
+ * @param loss the records that are not replicated, without the truncation
  */
 public record RecoveryPointReport(
         String verb,
@@ -26,7 +32,10 @@ public record RecoveryPointReport(
         @Nullable RecoveryPoint recoveryPoint,
         RecoverySetsReport recoverySets,
         List<String> left,
-        @Nullable String command)
+        @Nullable String command,
+        @JsonIgnore List<MoveFinding> findings,
+        @JsonIgnore Figure loss,
+        @JsonIgnore List<String> warnings)
         implements Report {
     private static final int NOT_COVERED_SHOWN = 20;
 
@@ -38,28 +47,72 @@ public record RecoveryPointReport(
 
     @Override
     public String print() {
+        return print(false);
+    }
+
+    @Override
+    public String print(boolean all) {
         String name = verb + " " + mirror + " --consistent";
         if (recoveryPoint == null) {
             return name + " would change nothing: an earlier consistent failover has completed";
         }
+        Screen screen = new Screen(
+                name + " would make " + Plural.of(topics.size(), "topic") + " writable: "
+                        + (all ? String.join(", ", topics) : Texts.some(topics)),
+                all);
+        List<CauseRow> rows = MoveFinding.rows(findings);
+        screen.causes(rows, false);
         List<String> lines = new ArrayList<>();
-        lines.add(name + " would make " + Plural.of(topics.size(), "topic") + " writable: " + Texts.some(topics));
-        lines.add("");
-        lines.addAll(preview(recoveryPoint));
-        lines.addAll(recoverySets.lines());
+        warnings.forEach(warning -> lines.add("warning: " + warning));
+        lines.addAll(effects(recoveryPoint));
+        lines.addAll(screen.some(notCovered(recoveryPoint)));
+        lines.addAll(sets(recoverySets, all));
         if (!left.isEmpty()) {
-            lines.add("would stay read-only: " + Texts.some(left));
+            lines.add("would stay read-only: " + (all ? String.join(", ", left) : Texts.some(left)));
         }
-        lines.add("records that are not replicated are lost as well; `mirrorctl plan failover " + mirror
-                + "` estimates them");
-        if (command != null) {
-            lines.add("to accept the recovery point, run `" + command + "`");
+        screen.facts(lines);
+        screen.closing(
+                PlanReport.LOST,
+                loss.text()
+                        + (recoveryPoint.truncatedOffsets() == 0 ? "" : ", plus the truncation")
+                        + MoveFinding.uncounted(rows));
+        screen.closing(
+                "Next",
+                command == null
+                        ? "if the source is lost, run failover with --consistent, which cannot be undone"
+                        : "to accept the recovery point, run `" + command + "`");
+        return screen.print();
+    }
+
+    /** Returns a line for each set of topics; without {@code all}, for the most urgent ones, and the number of the others by status. */
+    public static List<String> sets(RecoverySetsReport report, boolean all) {
+        if (all || report.sets().size() <= Screen.SOME) {
+            return report.lines();
         }
-        return String.join(System.lineSeparator(), lines);
+        String others = report.sets().stream()
+                .skip(Screen.SOME)
+                .collect(
+                        Collectors.groupingBy(RecoverySetsReport.TopicSet::status, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(one -> one.getValue() + " " + one.getKey())
+                .collect(Collectors.joining(", "));
+        return Stream.concat(
+                        report.lines().stream().limit(Screen.SOME),
+                        Stream.of("more sets: " + others
+                                + (report.omitted() == 0
+                                        ? ""
+                                        : ", and " + report.omitted() + " that are no more urgent")))
+                .toList();
     }
 
     /** Returns the lines that describe a failover to the recovery point. */
     public static List<String> preview(RecoveryPoint point) {
+        return Stream.concat(effects(point).stream(), notCovered(point).stream())
+                .toList();
+    }
+
+    private static List<String> effects(RecoveryPoint point) {
         List<String> lines = new ArrayList<>();
         lines.add("recovery point: " + summary(point));
         lines.add(
@@ -72,7 +125,6 @@ public record RecoveryPointReport(
                         ? "no transaction was found that a plain failover would tear"
                         : "a plain failover would tear at least " + Plural.of(point.tornTransactions(), "transaction")
                                 + (point.torn().isEmpty() ? "" : "; transactional ids: " + Texts.some(point.torn())));
-        lines.addAll(notCovered(point));
         return lines;
     }
 

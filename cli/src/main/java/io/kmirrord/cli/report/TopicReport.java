@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kmirrord.cli.cluster.DestinationTopic;
 import io.kmirrord.cli.facts.Observation;
@@ -29,7 +30,8 @@ record TopicReport(
         boolean confirmCut,
         String since,
         String reason,
-        List<PartitionReport> partitions) {
+        List<PartitionReport> partitions,
+        @JsonIgnore boolean deleted) {
 
     /** @param evidence of the topic's partitions, in order */
     static TopicReport of(
@@ -51,7 +53,8 @@ record TopicReport(
                 desired.desired().confirmCut(),
                 Durations.utc(desired.atMs()),
                 Reason.ofTopic(desired, !states.isEmpty(), topic),
-                partitions);
+                partitions,
+                Reason.isDeleted(desired, !states.isEmpty(), topic));
     }
 
     /** Deprecated alias of {@code desired} in JSON and YAML, which scripts of the first release read. */
@@ -78,7 +81,17 @@ record TopicReport(
 
     private TopicReport with(List<PartitionReport> some) {
         return new TopicReport(
-                topic, topicId, desired, generation, revision, overwriteLocal, confirmCut, since, reason, some);
+                topic,
+                topicId,
+                desired,
+                generation,
+                revision,
+                overwriteLocal,
+                confirmCut,
+                since,
+                reason,
+                some,
+                deleted);
     }
 
     /** Returns since when its partitions are in their states, and since when they should be. */
@@ -90,6 +103,6 @@ record TopicReport(
     }
 
     boolean isFailed() {
-        return reason.startsWith(Reason.DELETED) || partitions.stream().anyMatch(PartitionReport::isFailed);
+        return deleted || partitions.stream().anyMatch(PartitionReport::isFailed);
     }
 }

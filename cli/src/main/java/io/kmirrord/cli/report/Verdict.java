@@ -3,35 +3,88 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Plural;
+import io.kmirrord.statemachine.assessment.Cause;
+import io.kmirrord.statemachine.assessment.Consequence;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Health;
+import io.kmirrord.statemachine.assessment.MoveRule;
+import io.kmirrord.statemachine.assessment.MoveTable;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Puts the assessment of a mirror into one sentence. Pure. */
 final class Verdict {
 
+    private static final int CLAUSES = 2;
+
     private Verdict() {}
 
-    /** Returns the sentence: healthy, or everything that is wrong. */
-    static String of(MirrorReport mirror) {
+    /** Returns the sentence: healthy, or the worst that is wrong. */
+    static String of(MirrorReport mirror, List<Cause> causes, CauseRows rows) {
         var name = "mirror " + mirror.mirror();
         if (isEmpty(mirror)) {
             return name + " has no topics to show";
         }
         return switch (mirror.health()) {
             case HEALTHY -> name + " is healthy: " + counts(mirror) + behind(mirror);
-            case UNKNOWN -> "the health of " + name + " is unknown: " + problems(mirror);
-            case WARNING, CRITICAL -> name + " needs attention: " + problems(mirror) + hint(mirror);
+            case UNKNOWN -> "the health of " + name + " is unknown: " + worst(causes, rows);
+            case WARNING, CRITICAL -> name + " needs attention: " + worst(causes, rows);
         };
     }
 
-    /** Returns the findings as clauses; empty if there are none. A lost source comes first. */
-    static String problems(MirrorReport mirror) {
-        return shown(mirror).stream().map(FindingReport::text).collect(Collectors.joining("; "));
+    /** Returns a clause for each of the worst consequences. A lost source comes first. */
+    private static String worst(List<Cause> causes, CauseRows rows) {
+        List<String> clauses = causes.stream()
+                .sorted(Comparator.comparing(
+                                (Cause cause) -> cause.main().finding().code() != FindingCode.SOURCE_UNREACHABLE)
+                        .thenComparing(cause -> cause.main().severity(), Comparator.reverseOrder()))
+                .collect(Collectors.groupingBy(
+                        cause -> isCounted(cause)
+                                ? cause.consequence().name()
+                                : cause.main().name(),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> clause(same, rows))
+                .toList();
+        return clauses.stream().limit(CLAUSES).collect(Collectors.joining("; "))
+                + (clauses.size() > CLAUSES ? "; " + Plural.of(clauses.size() - CLAUSES, "more problem") : "");
     }
 
-    /** Returns the same for a table, with the command that ends a write outage. */
+    private static boolean isCounted(Cause cause) {
+        return (cause.topic() != null || cause.isUnnamed())
+                && cause.main().rule() != MoveRule.DRILL
+                && cause.main().rule() != MoveRule.UNVERIFIED
+                && (cause.consequence() == Consequence.UNAVAILABLE || cause.consequence() == Consequence.DIFFERENT);
+    }
+
+    private static String clause(List<Cause> same, CauseRows rows) {
+        Cause first = same.get(0);
+        MoveTable.Entry main = first.main();
+        if (!isCounted(first)) {
+            return switch (main.finding().code()) {
+                case PARTITION_FAILED -> rows.words(main).text() + " with " + main.name();
+                case NO_RECOVERY_POINT, OLD_RECOVERY_POINT, TOPIC_MISSING, DISK_LOW -> main.meaning();
+                default -> rows.words(main).text();
+            };
+        }
+        String state = first.consequence() == Consequence.UNAVAILABLE ? " not available" : " different from the source";
+        long named = same.stream()
+                .map(Cause::topic)
+                .filter(Objects::nonNull)
+                .distinct()
+                .count();
+        long unnamed =
+                same.stream().filter(Cause::isUnnamed).mapToLong(Cause::count).sum();
+        // Unnamed items of two causes can belong to one topic.
+        return (unnamed == 0 ? "" : "about ") + Plural.of(named + unnamed, "topic") + state;
+    }
+
+    /** Returns all findings for a table, with the command that ends a write outage. */
     static String problemsAndUrgentRemedies(MirrorReport mirror) {
         return shown(mirror).stream()
                 .map(finding -> finding.code() == FindingCode.SWITCHOVER_UNFINISHED
@@ -41,7 +94,7 @@ final class Verdict {
     }
 
     /** Returns the findings for text output. Missing evidence is left out next to known problems, which usually cause it. */
-    static List<FindingReport> shown(MirrorReport mirror) {
+    private static List<FindingReport> shown(MirrorReport mirror) {
         boolean known = mirror.health() != Health.UNKNOWN;
         return isEmpty(mirror)
                 ? List.of()
@@ -50,7 +103,7 @@ final class Verdict {
                         .toList();
     }
 
-    private static boolean isEmpty(MirrorReport mirror) {
+    static boolean isEmpty(MirrorReport mirror) {
         return mirror.health() == Health.UNKNOWN
                 ? mirror.evidence().partitions().isEmpty()
                 : mirror.health() == Health.HEALTHY && mirror.topics().isEmpty();
@@ -58,10 +111,6 @@ final class Verdict {
 
     static boolean isSourceDown(MirrorReport mirror) {
         return mirror.assessment().has(FindingCode.SOURCE_UNREACHABLE);
-    }
-
-    private static String hint(MirrorReport mirror) {
-        return isSourceDown(mirror) ? "; " + FindingCode.SOURCE_UNREACHABLE.remedy(mirror.mirror()) : "";
     }
 
     private static String counts(MirrorReport mirror) {

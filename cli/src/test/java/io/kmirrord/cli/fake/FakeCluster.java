@@ -141,12 +141,21 @@ public final class FakeCluster {
     }
 
     public Run runIn(Map<String, String> environment, String... arguments) {
-        var out = new StringWriter();
-        var err = new StringWriter();
+        return runOn(new StringWriter(), new StringWriter(), Console.ENDLESS, environment, arguments);
+    }
+
+    /** Runs a command line on a terminal, which shows both streams together. */
+    public Run runOnTerminal(int width, Map<String, String> environment, String... arguments) {
+        StringWriter both = new StringWriter();
+        return runOn(both, both, width, environment, arguments);
+    }
+
+    private Run runOn(
+            StringWriter out, StringWriter err, int width, Map<String, String> environment, String... arguments) {
         var context = new Context(
-                new Console(new PrintWriter(out, true), new PrintWriter(err, true)),
+                new Console(new PrintWriter(out, true), new PrintWriter(err, true), width),
                 question -> {
-                    err.write(question);
+                    err.write(width == Console.ENDLESS ? question : question + typed + "\n");
                     now = now.plus(typing);
                     return Optional.ofNullable(typed);
                 },

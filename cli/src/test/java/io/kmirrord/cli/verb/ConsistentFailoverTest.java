@@ -412,7 +412,7 @@ final class ConsistentFailoverTest {
                                 1)));
         assertThat(cluster.run("describe", "west").out())
                 .contains(
-                        "NO_RECOVERY_POINT: no consistent recovery point (orders-1 lags)",
+                        "no consistent recovery point (orders-1 lags) [NO_RECOVERY_POINT]",
                         "plan failover west --consistent")
                 .doesNotContain("not synced");
     }

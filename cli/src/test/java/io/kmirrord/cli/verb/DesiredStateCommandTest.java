@@ -36,8 +36,8 @@ final class DesiredStateCommandTest {
         var run = cluster.run("stop", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .isEqualToIgnoringNewLines(
-                        "stop west: all 3 partitions are done  loss: unknown  transactions aborted: 3");
+                .startsWith(
+                        "stop west: all 3 partitions are done\n  transactions aborted: 3\n\nLost: unknown.\nNext: ");
         assertThat(run.err()).as("the result is not repeated as progress").doesNotContain("3 of 3");
         assertThat(cluster.state.written().get(1))
                 .isEqualTo(new StateRecord(

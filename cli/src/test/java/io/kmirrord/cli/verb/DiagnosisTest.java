@@ -68,8 +68,8 @@ final class DiagnosisTest {
         skip("acls", 1, new Skipped("acl", "x", "DENY_EVERYONE", "is never synced"));
 
         assertThat(out("describe west").lines().findFirst().orElseThrow())
-                .contains("no response from the source since 2026-12-01T11:58:25Z")
-                .endsWith(PLAN);
+                .contains("no response from the source since 2026-12-01T11:58:25Z");
+        assertThat(out("describe west").strip()).endsWith(PLAN + ".");
         assertThat(out("describe west")).contains("DENY_EVERYONE").doesNotContain("ROUND_FAILED");
         assertThat(out("describe west --all")).contains("ROUND_FAILED");
     }
@@ -82,7 +82,8 @@ final class DiagnosisTest {
         cluster.state.seed(
                 Samples.failed("west", "orders", 0, FailureCode.SOURCE_UNREACHABLE, 1, -1),
                 Samples.failed("west", "orders", 1, FailureCode.SOURCE_UNREACHABLE, 1, -1));
-        assertThat(out("describe west").lines().findFirst().orElseThrow()).contains("source is unreachable", PLAN);
+        assertThat(out("describe west").lines().findFirst().orElseThrow()).contains("source is unreachable");
+        assertThat(out("describe west")).contains(PLAN);
     }
 
     @Test

@@ -160,7 +160,7 @@ final class EvidenceTest {
         assertThat(findings.at("/1/remedy").asText()).contains("fetch.yields.to.clients=false");
         assertThat(out("describe west"))
                 .contains(
-                        findings.at("/1/text").asText(),
+                        "users  replication is slowed down by yielding",
                         findings.at("/1/remedy").asText());
     }
 
@@ -211,11 +211,10 @@ final class EvidenceTest {
     @Test
     void aMissingTopicIsReportedEverywhere() throws IOException {
         skip("topics", 1, AUTO_CREATED);
-        assertThat(headline())
-                .isEqualTo("mirror west needs attention: 1 topic not replicated, or only in part (t-new)");
+        assertThat(headline()).isEqualTo("mirror west needs attention: 1 topic not available");
         assertThat(json("describe west").at("/mirrors/0/findings/0/code").asText())
                 .isEqualTo("TOPIC_MISSING");
-        for (String line : List.of("list", "lag west", "plan failover west")) {
+        for (String line : List.of("list", "describe west", "lag west", "plan failover west")) {
             assertThat(out(line)).as(line).contains("t-new");
         }
         assertThat(out("describe west --topics orders")).startsWith("mirror west is healthy");
@@ -254,7 +253,7 @@ final class EvidenceTest {
         assertLoss("plan failover west", "EXACT", 5_000);
         assertLoss("plan promote west", "EXACT", 5_000);
         assertThat(out("plan failover west"))
-                .contains("5000 records not replicated", "stop them first if possible: users", "exactly-once")
+                .contains("now: 5000 records", "stop them first if possible: users", "exactly-once")
                 .doesNotContain("at least", " 0 B");
     }
 
@@ -264,9 +263,7 @@ final class EvidenceTest {
         assertLoss("plan failover west", "AT_LEAST", 0);
         assertThat(out("plan failover west"))
                 .contains(
-                        "at least 0 records not replicated",
-                        "as of 2026-12-01T11:59:10Z",
-                        "write rate on the source is unknown");
+                        "now: at least 0 records", "as of 2026-12-01T11:59:10Z", "write rate on the source is unknown");
     }
 
     @Test
@@ -307,7 +304,7 @@ final class EvidenceTest {
                 .contains("could not be checked for 1 partition")
                 .doesNotContain("enough in-sync");
         cluster.minInSync.put("users", 2);
-        assertThat(out("plan failover west")).contains("has fewer in-sync replicas than min.insync.replicas: users-0");
+        assertThat(out("plan failover west")).contains("users  fewer replicas are in sync than min.insync.replicas");
         assertThat(headline()).endsWith("1 of 3 partitions below min.insync.replicas");
         cluster.minInSync.put("users", 1);
         assertThat(out("plan failover west")).contains("enough in-sync replicas");
@@ -334,9 +331,9 @@ final class EvidenceTest {
         Surveys.coordinate(cluster);
         VerbFixture.obey(cluster, StateName.STOPPED);
         assertThat(out("failover west --topics users"))
-                .contains("loss: at least 0 records, as of 2026-12-01T11:59:59Z");
+                .contains("Lost: at least 0 records, as of 2026-12-01T11:59:59Z");
         cluster.progress.clear();
-        assertThat(out("failover west")).contains("loss: unknown");
+        assertThat(out("failover west")).contains("Lost: unknown");
         assertThat(out("history")).contains("loss: unknown", "loss: at least 0 records");
         assertThat(VerbFixture.values(cluster, DaemonRequest.class)).isEmpty();
     }

@@ -35,8 +35,8 @@ final class FailoverCommandTest {
         var run = cluster.run("failover", "west");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .isEqualToIgnoringNewLines(
-                        "failover west: all 3 partitions are done  loss: unknown  transactions aborted: 3");
+                .startsWith(
+                        "failover west: all 3 partitions are done\n  transactions aborted: 3\n\nLost: unknown.\nNext: ");
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
                 .hasSize(2)
                 .allMatch(desired -> desired.desired() == Desired.STOPPED);

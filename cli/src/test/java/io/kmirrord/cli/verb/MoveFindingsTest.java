@@ -69,6 +69,10 @@ final class MoveFindingsTest {
                 new RecordValue.SyncReport(List.of(item), Map.of(item.reason(), 1), FakeCluster.NOW_MS));
     }
 
+    private static String row(String name, String code) {
+        return "(?m)^  " + name + "  .* \\[" + code + "]$";
+    }
+
     private String run(int exitCode, String line) {
         FakeCluster.Run run = cluster.run(line.split(" ", -1));
         assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
@@ -84,7 +88,7 @@ final class MoveFindingsTest {
         }
         for (int time = 0; time < 2; time++) {
             assertThat(run(ExitCode.PARTIAL, "failover west"))
-                    .contains("2 of 3 partitions done", "loss: at least 100 records")
+                    .contains("2 of 3 partitions done", "Lost: at least 100 records")
                     .containsPattern("users .*deleted on the destination");
         }
     }
@@ -97,14 +101,14 @@ final class MoveFindingsTest {
                 Coordinated.DISCOVERY, new Skipped("topic", topic, "MORE_PARTITIONS_AT_DESTINATION", "is wider")));
         for (int time = 0; time < 2; time++) {
             assertThat(run(replicated ? ExitCode.OK : ExitCode.PARTIAL, "failover west"))
-                    .contains("(" + topic + ")");
+                    .containsPattern(row(topic, replicated ? "SOURCE_PARTITION_MISSING" : "TOPIC_MISSING"));
         }
     }
 
     @Test
     void aStopTakesADeletedTopicOutOfTheMirror() {
         cluster.topics.remove("users");
-        assertThat(run(ExitCode.OK, "stop west --topics users")).contains("warning: TOPIC_MISSING (users)");
+        assertThat(run(ExitCode.OK, "stop west --topics users")).containsPattern(row("users", "TOPIC_MISSING"));
         assertThat(run(ExitCode.OK, "failover west"))
                 .contains("all 2 partitions are done", "no longer on the destination: users");
     }
@@ -115,11 +119,12 @@ final class MoveFindingsTest {
                 report(Coordinated.DISCOVERY, new Skipped("topic", "a_b", "NAME_CONFLICT", "collides", 50L));
         cluster.state.seed(missing);
         assertThat(run(ExitCode.OK, "failover west --topics users")).doesNotContain("a_b");
-        assertThat(run(ExitCode.OK, "failover west --dry-run")).contains("incomplete: TOPIC_MISSING (a_b)");
+        assertThat(run(ExitCode.OK, "failover west --dry-run")).containsPattern(row("a_b", "TOPIC_MISSING"));
         cluster.state.also(record -> List.of(new StateRecord(missing.key(), null)));
         for (int time = 0; time < 2; time++) {
             assertThat(run(ExitCode.PARTIAL, "failover west"))
-                    .contains("incomplete: TOPIC_MISSING (a_b)", "loss: at least 50 records");
+                    .containsPattern(row("a_b", "TOPIC_MISSING"))
+                    .contains("Lost: at least 50 records");
         }
         run(ExitCode.OK, "config west --add-exclude a_b");
         run(ExitCode.OK, "failover west");
@@ -129,7 +134,7 @@ final class MoveFindingsTest {
     void aTopicThatWasStartedSinceDiscoveryCountedItIsNotLost() {
         cluster.state.seed(
                 report(Coordinated.DISCOVERY, new Skipped("topic", "users", "NOT_CREATED", "is rejected", 50L)));
-        assertThat(run(ExitCode.OK, "failover west")).contains("loss: at least 0 records");
+        assertThat(run(ExitCode.OK, "failover west")).contains("Lost: at least 0 records");
     }
 
     @Test
@@ -145,7 +150,7 @@ final class MoveFindingsTest {
             throw CliError.UNREACHABLE.with("no response");
         };
         assertThat(run(ExitCode.OK, "failover west"))
-                .contains("all 3 partitions are done", "cannot be described", "loss: at least 0");
+                .contains("all 3 partitions are done", "cannot be described", "Lost: at least 0");
     }
 
     @Test
@@ -163,7 +168,8 @@ final class MoveFindingsTest {
     void everyFailureBlocksAPromotionAndNoneAFailover(FailureCode code) {
         cluster.state.seed(Samples.failed("west", "orders", 1, code, 1, -1));
         assertThat(run(ExitCode.LAGGING, "promote west --timeout 1ms"))
-                .contains(code + " (orders-1)", "--accept " + code);
+                .containsPattern(row("orders(-1)?", "blocked by " + code))
+                .contains("--accept " + code);
         assertThat(VerbFixture.values(cluster, RecordValue.MirrorTopic.class)).isEmpty();
         assertThat(cluster.run("failover", "west").out()).contains("all 3 partitions are done");
     }
@@ -177,7 +183,8 @@ final class MoveFindingsTest {
     void aFindingBlocksOnlyItsTopicAndUntilItIsAccepted(String kind, String name, String reason) {
         cluster.state.seed(report("logs", new Skipped(kind, name, reason, "is damaged")));
         assertThat(run(ExitCode.OK, "promote west --dry-run")).contains("blocked by " + reason);
-        assertThat(run(ExitCode.LAGGING, "promote west --accept PAUSED")).contains(reason + " (" + name + ")");
+        assertThat(run(ExitCode.LAGGING, "promote west --accept PAUSED"))
+                .containsPattern(row(name, "blocked by " + reason));
         run(ExitCode.OK, "promote west --topics users");
         assertThat(run(ExitCode.OK, "promote west --accept " + reason)).contains("accepted: " + reason);
         assertThat(run(ExitCode.OK, "history west --details")).contains("findings", reason);
@@ -188,7 +195,9 @@ final class MoveFindingsTest {
         cluster.state.also(record -> record.key() instanceof RecordKey.MirrorTopic
                 ? List.of(report("logs", new Skipped("topic", "users", "RECORDS_REMOVED", "is damaged")))
                 : List.of());
-        assertThat(run(ExitCode.PARTIAL, "promote west")).contains("incomplete: RECORDS_REMOVED (users)");
+        assertThat(run(ExitCode.PARTIAL, "promote west"))
+                .contains("may be incomplete", "Lost: unknown")
+                .containsPattern(row("users", "RECORDS_REMOVED"));
     }
 
     @Test
@@ -208,6 +217,6 @@ final class MoveFindingsTest {
     void aTopicThatTheCoordinatorCannotDescribeIsMissingOnlyIfItNeverStarted(
             String topic, String reason, int exitCode) {
         cluster.state.seed(report(Coordinated.DISCOVERY, new Skipped("topic", topic, reason, "cannot be described")));
-        assertThat(run(exitCode, "failover west")).contains("TOPIC_MISSING (" + topic + ")");
+        assertThat(run(exitCode, "failover west")).containsPattern(row(topic, "TOPIC_MISSING"));
     }
 }

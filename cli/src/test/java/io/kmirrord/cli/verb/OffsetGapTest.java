@@ -125,7 +125,8 @@ final class OffsetGapTest {
         cluster.progress.put(lagging.partition(), lagging);
         stopsWith(LMO + 5_000, 5_000);
         assertThat(run(ExitCode.OK, "failover", "--dry-run")).contains("smaller than the lag of users-0");
-        assertThat(run(ExitCode.PARTIAL, "failover", "--yes")).contains("had reached 9000", "last known: 8900");
+        assertThat(run(ExitCode.PARTIAL, "failover", "--yes"))
+                .contains("had reached 9000", "Lost: at least 8900 records");
     }
 
     @Test

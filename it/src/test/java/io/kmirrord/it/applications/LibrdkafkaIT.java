@@ -84,7 +84,7 @@ final class LibrdkafkaIT {
     private static void switchOver(String from, String to) throws IOException {
         SupervisedProcess application = resume(from);
         long aborts = aborts(application);
-        assertThat(sites.moveTo(to)).contains("transactional ids to restart: rdkafka", "records lost: 0");
+        assertThat(sites.moveTo(to)).contains("transactional ids to restart: rdkafka", "Lost: 0 records");
         Tour.soon().until(() -> !application.isAlive() || aborts(application) > aborts);
         application.kill();
     }

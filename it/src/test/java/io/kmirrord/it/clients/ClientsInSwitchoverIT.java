@@ -31,7 +31,7 @@ final class ClientsInSwitchoverIT {
     @BeforeAll
     static void switchOver() throws Exception {
         fleet = new Fleet(CLUSTERS);
-        assertThat(fleet.sites.moveTo("east")).contains("records lost: 0");
+        assertThat(fleet.sites.moveTo("east")).contains("Lost: 0 records");
         fleet.resume(RESTARTED, client -> {});
     }
 

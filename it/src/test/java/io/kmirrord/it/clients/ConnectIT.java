@@ -96,7 +96,7 @@ final class ConnectIT {
     @Test
     @Order(2)
     void afterASwitchoverAndARestartEveryLineIsWrittenOnce() {
-        assertThat(sites.moveTo("east")).contains(IDS, "records lost: 0");
+        assertThat(sites.moveTo("east")).contains(IDS, "Lost: 0 records");
         worker.close();
         resume("east");
         // East keeps the mirrored producers of a partition until its first local write, and has no ids for them.
@@ -109,7 +109,7 @@ final class ConnectIT {
     @Test
     @Order(3)
     void afterTheSwitchBackEveryLineIsWrittenOnce() {
-        assertThat(sites.moveTo("west")).contains("records lost: 0");
+        assertThat(sites.moveTo("west")).contains("Lost: 0 records");
         worker.close();
         resume("west");
     }

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 /** The whole workload from one broker to three, as a stranger runs it first. */
 @Tag("tools")
 final class DemoIT {
+    private static final String FINDING = "(?m)[A-Z_]{3,}]$";
+
     @Test
     @Tag("push")
     void everyKindOfBatchArrivesEqualAndNothingIsLeftRunning() throws Exception {
@@ -65,10 +67,11 @@ final class DemoIT {
     private static void requireOnlyScriptedWarnings(String progress) {
         String[] parts = progress.split("demo: (killing|restarting) the source", -1);
         assertThat(parts).hasSize(3);
-        assertThat(parts[0] + parts[2]).doesNotContainIgnoringCase("warn");
-        assertThat(parts[1]).contains("warning: PAUSED");
-        assertThat(parts[1].replaceAll("warning: (PAUSED|ROUND_FAILED|DISCOVERY_STALE) ", ""))
-                .doesNotContainIgnoringCase("warn");
+        assertThat(progress).doesNotContainIgnoringCase("warn");
+        assertThat(parts[0] + parts[2]).doesNotContainPattern(FINDING);
+        assertThat(parts[1]).contains("[PAUSED]");
+        assertThat(parts[1].replaceAll("\\[(PAUSED|ROUND_FAILED|DISCOVERY_STALE)]", ""))
+                .doesNotContainPattern(FINDING);
     }
 
     /** Every living process that this JVM has started, directly or not. */

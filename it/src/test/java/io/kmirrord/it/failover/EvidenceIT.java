@@ -139,7 +139,8 @@ final class EvidenceIT {
         fixture.awaitMirrored(List.of(ORDERS.topic(), IDLE.topic()));
         assertExactLoss(333);
         assertThat(await("list", NEW.topic())).doesNotContain("no response from the source");
-        assertThat(out("describe " + MIRROR)).contains("needs attention", "EXISTS_AT_DESTINATION");
+        assertThat(out("describe " + MIRROR + " --all"))
+                .contains("needs attention: 1 topic not available", "EXISTS_AT_DESTINATION");
         awaitFinding(FindingCode.TOPIC_MISSING, "EXISTS_AT_DESTINATION");
     }
 
@@ -151,7 +152,7 @@ final class EvidenceIT {
         }
         int leader = fixture.destinationLeader(ORDERS).id();
         fixture.destination().node(leader == 3 ? 2 : 3).stop();
-        await("plan failover " + MIRROR, "has fewer in-sync replicas than min.insync.replicas: " + IDLE);
+        await("plan failover " + MIRROR, IDLE.topic() + "  fewer replicas are in sync than min.insync.replicas");
         awaitFinding(FindingCode.UNDER_MIN_ISR, "");
     }
 
@@ -162,8 +163,8 @@ final class EvidenceIT {
         await("list", "no response from the source since");
         assertThat(plan().at("/loss/certainty").asText()).isEqualTo("AT_LEAST");
         assertThat(out("plan failover " + MIRROR))
-                .contains("at least 0 records not replicated", " as of ", NEW.topic(), "exactly-once");
+                .contains("Lost in a failover now: at least 333 records", " as of ", NEW.topic(), "exactly-once");
         assertThat(out("failover " + MIRROR + " --yes --topics " + ORDERS.topic()))
-                .contains("done", "loss: at least 0 records, as of");
+                .contains("done", "Lost: at least 0 records, as of");
     }
 }

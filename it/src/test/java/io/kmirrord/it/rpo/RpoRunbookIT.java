@@ -173,7 +173,8 @@ final class RpoRunbookIT {
         awaitFinding("east", "RPO_NOT_IN_FORCE");
         awaitFinding("east", "TOPIC_MISSING");
         assertThat(pair.sites().run(ExitCode.PARTIAL, "--cluster east failover second --yes"))
-                .contains(RpoEffects.UNPROVEN + ": west.bills\n", "incomplete: TOPIC_MISSING (west.bills)");
+                .contains(RpoEffects.UNPROVEN + ": west.bills\n")
+                .containsPattern("Not available on this cluster\n  west.bills  .*TOPIC_MISSING");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class SwitchoverUnderLoadIT {
                 active = TwoSites.other(active);
                 clients.longestWait();
                 String printed = sites.moveTo(active);
-                assertThat(printed).contains("records lost: 0");
+                assertThat(printed).contains("Lost: 0 records");
                 awaitProgress(clients);
                 System.out.printf(
                         "Switchover %d: the longest send took %d ms%n%s",

@@ -16,6 +16,7 @@ import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.PluginJar;
 import io.kmirrord.it.fixture.Records;
+import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
@@ -24,9 +25,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
@@ -52,6 +55,8 @@ class ConfirmedResultsIT {
                 CLUSTERS,
                 KafkaCluster.builder(),
                 KafkaCluster.builder()
+                        .property("log.retention.check.interval.ms", "500")
+                        .property("log.initial.task.delay.ms", "500")
                         .jvmOption("-javaagent:" + PluginJar.write(CLUSTERS.dir(), NamingPolicy.class))
                         .property("create.topic.policy.class.name", NamingPolicy.class.getName()));
     }
@@ -101,12 +106,68 @@ class ConfirmedResultsIT {
         create("t-forbidden", 1_000);
         awaitOutput("describe missing -o json", "\"offsets\" : 50", "\"offsets\" : 300", "\"offsets\" : 1000");
         String names = "t-a_b, t-deleted, t-forbidden";
-        assertThat(east(ExitCode.OK, "plan failover missing")).contains("1350 records", names);
+        assertThat(east(ExitCode.OK, "plan failover missing"))
+                .contains("1350 records")
+                .contains(names.split(", ", -1));
         assertThat(east(ExitCode.PARTIAL, "failover missing --yes"))
-                .contains("loss: at least 1350 records", "2 of 5 partitions done")
+                .contains("Lost: at least 1350 records", "2 of 5 partitions done")
                 .contains(names.split(", ", -1));
         assertThat(write("east", "t-kept", 0)).isEqualTo(6);
         assertThat(east(ExitCode.PARTIAL, "failover missing --yes")).contains(names.split(", ", -1));
+    }
+
+    @Test
+    void fiveDamagedTopicsAreFiveLinesOfOneScreen() throws Exception {
+        List.of("orders", "refunds", "clicks", "images").forEach(topic -> create(topic, 50));
+        Records.create(sites.cluster("west"), "ledger", 1, 1);
+        long yesterday = System.currentTimeMillis() - Duration.ofDays(1).toMillis();
+        Records.write(
+                sites.cluster("west"),
+                IntStream.range(0, 100)
+                        .mapToObj(number -> new ProducerRecord<>("ledger", 0, yesterday, new byte[1], new byte[1]))
+                        .toList());
+        mirror("west", "orders,refunds,clicks,images,ledger,audit.*");
+        admin("east").deleteTopics(List.of("refunds")).all().get();
+        admin("east")
+                .createPartitions(Map.of("clicks", NewPartitions.increaseTo(4)))
+                .all()
+                .get();
+        Records.create(sites.cluster("east"), "audit.eu", 1, 1);
+        create("audit_eu", 5);
+        try (TopicSettings settings = new TopicSettings(sites.cluster("east"))) {
+            settings.set("ledger", Map.of("retention.ms", "3600000"));
+            settings.set("images", Map.of("max.message.bytes", "1000"));
+        }
+        awaitOutput(
+                "describe west",
+                "; 50 offsets are only",
+                "; 5 offsets are only",
+                "has 4 partitions",
+                "HISTORY_DELETED",
+                "BREAKS_CLIENTS");
+
+        assertFiveCauses(east(ExitCode.OK, "describe west"));
+        assertFiveCauses(east(ExitCode.OK, "plan failover west"));
+        String result = east(ExitCode.PARTIAL, "failover west --yes");
+        assertFiveCauses(result);
+        assertThat(result)
+                .contains("Writable, but different", "Lost: at least 55 records")
+                .doesNotContain("--accept");
+    }
+
+    private static void assertFiveCauses(String screen) {
+        System.out.println(screen);
+        assertThat(screen.lines()).hasSizeLessThanOrEqualTo(40);
+        assertThat(screen.lines()
+                        .filter(line -> line.endsWith("]"))
+                        .map(line -> line.strip().replaceFirst(" .* ", " ")))
+                .as(screen)
+                .containsExactly(
+                        "refunds [TOPIC_MISSING]",
+                        "audit_eu [TOPIC_MISSING]",
+                        "clicks [SOURCE_PARTITION_MISSING]",
+                        "ledger [HISTORY_DELETED]",
+                        "images [BREAKS_CLIENTS]");
     }
 
     @ParameterizedTest
@@ -121,7 +182,7 @@ class ConfirmedResultsIT {
                 .get();
         String command = verb + " " + topic + " " + options;
         assertThat(east(blocked, command))
-                .contains("more partitions than the source")
+                .containsPattern(topic + "  .*so keys map")
                 .containsPattern("--accept \\S*SOURCE_PARTITION_MISSING");
         assertThat(east(ExitCode.OK, "plan promote " + topic)).contains("blocked by SOURCE_PARTITION_MISSING");
         assertThat(write("west", topic, 0)).isEqualTo(5);

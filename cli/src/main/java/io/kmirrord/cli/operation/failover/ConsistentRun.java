@@ -5,6 +5,7 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Durations;
@@ -31,6 +32,8 @@ import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.RecoveryPointReport;
 import io.kmirrord.cli.report.RecoverySetsReport;
+import io.kmirrord.statemachine.assessment.Assessment;
+import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.survey.SurveyResult;
@@ -75,10 +78,7 @@ public record ConsistentRun(
         Plan request = destination.readToEnd(view -> plan.request(view, stamp, key, expiresMs, drill));
         Change change = new Change(call, options, VERB, mirror(), stamp);
         Waiter waiter = change.waiter(destination, "the failover may still start or be running; " + again());
-        Predicate<String> selected =
-                Snapshot.wanted(plan.patterns()).and(topic -> !plan.excludes().matches(topic));
-        Opening opening = Opening.before(new MoveCheck(call, destination, mirror(), Move.FAILOVER, selected, Set.of()))
-                .with(plan.gap());
+        Opening opening = Opening.before(check()).with(plan.gap());
         destination.write(request.records());
         call.note(VERB + " " + mirror() + ": waiting for the mirror's coordinator");
         Outcome outcome = requests().await(waiter, key).orElseThrow(() -> timedOut(change, unanswered(expiresMs)));
@@ -94,7 +94,7 @@ public record ConsistentRun(
         Plan served = destination.readToEnd(view -> plan.served(view, request, selection));
         // The partitions of an abandoned failover may never open, and the result is already known.
         Waiter partitions = outcome.done() ? waiter : waiter(Duration.ZERO);
-        return new Change(
+        ChangeReport result = new Change(
                         call,
                         options,
                         VERB,
@@ -105,6 +105,13 @@ public record ConsistentRun(
                                 .with(drill ? List.of(DrillMarks.ending(mirror())) : List.of(), Map.of()),
                         opening)
                 .await(destination, served, partitions, Map.of(), List.of());
+        return drill ? DesiredStateRun.drilled(result, destination) : result.opening(DesiredStateRun.MOVE);
+    }
+
+    private MoveCheck check() {
+        Predicate<String> selected =
+                Snapshot.wanted(plan.patterns()).and(topic -> !plan.excludes().matches(topic));
+        return new MoveCheck(call, destination, mirror(), Move.FAILOVER, selected, Set.of());
     }
 
     /** Returns the selected topics, after the checks that need no coordinator. */
@@ -178,16 +185,26 @@ public record ConsistentRun(
             throw CliError.NO_PREVIEW.with(mirror(), "the coordinator's response has no readable recovery point");
         }
         RecoverySets sets = sets(outcome);
+        MoveCheck check = check();
+        Observation seen = check.observe();
+        Evidence known = check.evidence(seen);
         return new RecoveryPointReport(
                 VERB,
                 mirror(),
-                selection.running().isEmpty() ? selection.rewound() : selection.running(),
+                selection.running().isEmpty()
+                        ? selection.rewound()
+                        : selection.running().stream()
+                                .filter(Predicate.not(DesiredStateRun.deleted(known)::contains))
+                                .toList(),
                 point.orElse(null),
                 RecoverySetsReport.of(sets, call.daemonsNowMs(destination)),
                 selection.left(),
                 sets.confirmLoss() <= plan.confirmedLoss()
                         ? null
-                        : plan.command(sets, selection.running(), drill).orElse(null));
+                        : plan.command(sets, selection.running(), drill).orElse(null),
+                check.findings(seen),
+                Figure.of(Assessment.of(known, call.clock().millis()).loss()),
+                GapWarnings.of(destination, mirror(), plan.gap(), check.selected()));
     }
 
     private void confirm(Consent consent, RecoveryPointReport preview, Selection selection) {
@@ -195,12 +212,13 @@ public record ConsistentRun(
         if (sets.confirmLoss() > plan.confirmedLoss()) {
             throw noRecoveryPoint(sets.refusal(), sets, "", selection);
         }
-        Figure loss = DesiredStateRun.loss(call, destination, Set.copyOf(preview.topics()));
+
         List<String> lines = new ArrayList<>();
-        lines.add("--consistent " + DesiredStateRun.effect(preview.topics(), loss));
+        lines.add("--consistent " + DesiredStateRun.effect(preview.topics(), preview.loss()));
         lines.addAll(RecoveryPointReport.preview(Objects.requireNonNull(preview.recoveryPoint())));
-        lines.addAll(preview.recoverySets().lines());
+        lines.addAll(RecoveryPointReport.sets(preview.recoverySets(), false));
         lines.add("the recovery point is determined again after the confirmation, and can differ");
+        preview.warnings().forEach(text -> lines.add("Warning: " + text));
         consent.ask(call, VERB, destination, String.join(System.lineSeparator(), lines));
     }
 
@@ -239,11 +257,14 @@ public record ConsistentRun(
                 .toList());
         ChangeReport checked = opening.withForgottenTopics(report.withPartitions(results));
         if (!outcome.done() || !results.equals(report.partitions())) {
-            return checked.with(
-                    List.of("what to do: " + remedy),
-                    Map.of(
-                            ChangeReport.NOT_CONSISTENT,
-                            outcome.done() ? "another command has stopped the listed partitions" : outcome.message()));
+            return checked.withRemedy(remedy)
+                    .with(
+                            List.of(),
+                            Map.of(
+                                    ChangeReport.NOT_CONSISTENT,
+                                    outcome.done()
+                                            ? "another command has stopped the listed partitions"
+                                            : outcome.message()));
         }
         if (checked.phase() == ChangeReport.Phase.OUT_OF_TIME) {
             checked = checked.with(List.of("the failover continues in the background; " + again()), Map.of());

@@ -3,8 +3,6 @@ package io.kmirrord.cli.operation.failover;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Figure;
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
@@ -19,20 +17,27 @@ import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.Goal;
 import io.kmirrord.cli.plan.OffsetGapPlan;
+import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.progress.GoalStatus;
+import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Fails over, stops, pauses, resumes or recovers topics. For one thread; blocks.
@@ -46,6 +51,8 @@ public record DesiredStateRun(
         ChangeMode change,
         boolean awaitsLeaders,
         OffsetGapPlan gap) {
+    static final String MOVE = "move the applications, and keep the source closed";
+
     /** Makes the change. Only a stop needs consent; the other changes can be taken back */
     public ChangeReport carryOut(Destination destination, Consent consent) {
         DesiredStatePlan plan = new DesiredStatePlan(verb, call.mirror(), patterns, gap);
@@ -57,16 +64,48 @@ public record DesiredStateRun(
         }
         // The confirmation may have taken long, and the time of a stop says which records of the source are later.
         Stamp agreed = stamp.at(call.clock().millis());
-        Opening opening = verb.stops()
-                ? Opening.before(new MoveCheck(
-                                call, destination, call.mirror(), Move.FAILOVER, Snapshot.wanted(patterns), Set.of()))
-                        .with(gap)
-                : null;
+        Opening opening = verb.stops() ? Opening.before(check(destination)).with(gap) : null;
         UnaryOperator<ChangeReport> review = opening == null || verb == DesiredStateVerb.DRILL
                 ? UnaryOperator.identity()
                 : opening::withForgottenTopics;
-        return new Change(call, change, verb.toString(), call.mirror(), agreed, awaitsLeaders, review, opening)
+        ChangeReport report = new Change(
+                        call, change, verb.toString(), call.mirror(), agreed, awaitsLeaders, review, opening)
                 .run(destination, view -> plan.decide(view, agreed));
+        if (verb.stops() && change.dryRun()) {
+            report = report.with(
+                    gapWarnings(destination).stream()
+                            .map(text -> "warning: " + text)
+                            .toList(),
+                    Map.of());
+        }
+        return switch (verb) {
+            case FAILOVER -> report.opening(MOVE + ". " + PlainFailover.RECOVER_FIRST);
+            case STOP ->
+                report.opening("if the applications are to use this cluster, move them, and keep the source closed");
+            case DRILL -> drilled(report, destination);
+            default -> report;
+        };
+    }
+
+    /** Completes the report of a drill, whose applications and unreplicated records stay on the source. */
+    static ChangeReport drilled(ChangeReport report, Destination destination) {
+        if (report.phase() != ChangeReport.Phase.DRY_RUN
+                && destination.read(view -> report.partitions().stream()
+                        .map(PartitionResult::topic)
+                        .noneMatch(view.drilled(report.mirror())::contains))) {
+            return report;
+        }
+        String ending = DrillMarks.ending(report.mirror());
+        Figure loss = report.loss();
+        return report.opening(
+                        "test on this cluster, and keep the applications on the source. To end the drill, run `mirrorctl end-drill "
+                                + report.mirror() + "`")
+                .folding(
+                        report.partitions().stream().anyMatch(one -> one.arrived() == GoalStatus.YES)
+                                ? List.of(ending)
+                                : List.of(),
+                        "")
+                .withLost(loss == null ? "" : "in a real failover, " + loss.text());
     }
 
     /** A stop cannot be undone, so the operator confirms that this is the intended mirror. */
@@ -85,24 +124,40 @@ public record DesiredStateRun(
                 : destination.read(view -> names.stream()
                         .filter(view.drilled(call.mirror())::contains)
                         .toList());
+        List<String> warnings = new ArrayList<>(destination.read(view -> PlainFailover.warnings(view, call.mirror())));
+        destination.read(view -> RpoEffects.closing(view, call.mirror(), names)).ifPresent(warnings::add);
+        if (!drilled.isEmpty()) {
+            warnings.add(DrillMarks.converts(drilled));
+        }
+        if (!abandoned.isEmpty()) {
+            warnings.add(ConsistentPlan.abandons(abandoned));
+        }
+        warnings.addAll(gapWarnings(destination));
+        MoveCheck check = check(destination);
+        Evidence known = check.evidence(check.observe());
+        Set<String> deleted = deleted(known);
+        if (!deleted.isEmpty()) {
+            warnings.add("deleted on the destination, and not available afterwards: " + Texts.some(deleted));
+        }
         consent.ask(
                 call,
                 verb.toString(),
                 destination,
-                effect(names, loss(call, destination, Set.copyOf(names)))
-                        + destination
-                                .read(view -> RpoEffects.closing(view, call.mirror(), names))
+                effect(names, Figure.of(StopDetails.loss(known)))
+                        + warnings.stream()
                                 .map(text -> System.lineSeparator() + "Warning: " + text)
-                                .orElse("")
-                        + destination
-                                .read(view -> OrderAdvice.of(view, call.mirror()))
-                                .flatMap(OrderAdvice::ignored)
-                                .map(text -> System.lineSeparator() + "Warning: " + text)
-                                .orElse("")
-                        + (drilled.isEmpty() ? "" : System.lineSeparator() + "Warning: " + DrillMarks.converts(drilled))
-                        + (abandoned.isEmpty()
-                                ? ""
-                                : System.lineSeparator() + "Warning: " + ConsistentPlan.abandons(abandoned)));
+                                .collect(Collectors.joining()));
+    }
+
+    private List<String> gapWarnings(Destination destination) {
+        return GapWarnings.of(destination, call.mirror(), gap, Snapshot.wanted(patterns));
+    }
+
+    static Set<String> deleted(Evidence known) {
+        return known.partitions().stream()
+                .filter(one -> one.local().deleted())
+                .map(PartitionEvidence::topic)
+                .collect(Collectors.toSet());
     }
 
     static String effect(List<String> names, Figure loss) {
@@ -110,11 +165,7 @@ public record DesiredStateRun(
                 + " writable on the destination: " + Texts.some(names) + "; loss: " + loss.text();
     }
 
-    /** Uses only the daemons' last reports: a failover waits neither for the source nor for a coordinator. */
-    static Figure loss(Invocation call, Destination destination, Set<String> topics) {
-        MirrorSnapshot facts = destination.read(view -> MirrorSnapshot.of(view, call.mirror()));
-        Observation seen =
-                Snapshot.despiteErrors(call, destination, facts, topics::contains, call.heartbeats(destination));
-        return Figure.of(StopDetails.loss(seen.evidence(topics::contains)));
+    private MoveCheck check(Destination destination) {
+        return new MoveCheck(call, destination, call.mirror(), Move.FAILOVER, Snapshot.wanted(patterns), Set.of());
     }
 }

@@ -8,6 +8,8 @@ import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.LiveSource;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.OffsetGapPlan;
+import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.report.MirrorReport;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.report.PlanReport;
@@ -21,12 +23,12 @@ import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** Previews a failover or promotion. For one thread; blocks. */
@@ -45,13 +47,22 @@ public record MovePreview(Invocation call, DesiredStateVerb verb) {
                 destination.clusterId(),
                 destination.openTransactions(seen.led()),
                 heartbeats,
-                verb == DesiredStateVerb.PROMOTE ? List.of() : orderWarnings(destination));
+                verb == DesiredStateVerb.PROMOTE ? List.of() : warnings(destination, seen, patterns));
     }
 
-    private List<String> orderWarnings(Destination destination) {
-        return destination.read(view -> OrderAdvice.of(view, call.mirror())).stream()
-                .flatMap(advice -> Stream.concat(advice.ignored().stream(), advice.setting().stream()))
-                .toList();
+    private List<String> warnings(Destination destination, MirrorReport seen, TopicPatterns patterns) {
+        List<String> warnings = new ArrayList<>();
+        if (!PlainFailover.ignoresProtection(seen.config())) {
+            warnings.add(PlainFailover.EXACTLY_ONCE);
+        }
+        warnings.addAll(destination.read(view -> PlainFailover.warnings(view, call.mirror())));
+        destination
+                .read(view -> OrderAdvice.of(view, call.mirror()))
+                .flatMap(OrderAdvice::setting)
+                .ifPresent(warnings::add);
+        warnings.addAll(
+                GapWarnings.of(destination, call.mirror(), OffsetGapPlan.BY_SETTING, Snapshot.wanted(patterns)));
+        return warnings;
     }
 
     private MirrorReport assess(Destination destination, TopicPatterns patterns) {

@@ -32,11 +32,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Stops once the destination has everything, and compares with the source again (hazards.md#early-promotion). For one thread and one use; blocks. */
 public final class PromoteRun {
     private static final String VERB = DesiredStateVerb.PROMOTE.toString();
     private static final String GOES_ON = "no topic was stopped, and replication continues";
+
+    private static final int LEFT_SHOWN = 10;
 
     /** Of both comparisons, for the report. */
     private final Set<String> notes = new LinkedHashSet<>();
@@ -78,14 +81,15 @@ public final class PromoteRun {
                         true,
                         report -> opening.withForgottenTopics(review(destination, plan, stopped, report)),
                         opening)
-                .run(destination, view -> stop.decide(view, stopped, compared));
+                .run(destination, view -> stop.decide(view, stopped, compared))
+                .opening(DesiredStateRun.MOVE);
     }
 
     /** Returns the topics to stop, once they have caught up and no finding blocks them. */
     private List<String> awaitReady(MoveCheck check, PromotePlan plan, Stamp stamp, Duration timeout) {
         Destination destination = check.destination();
         Duration wait = timeout.plus(plan.quiet());
-        long generation = catchUp(destination, plan, stamp, stamp.operationId(), wait);
+        long generation = catchUp(check, plan, stamp, stamp.operationId(), wait);
         List<String> names = destination.readToEnd(view -> plan.topics(view, generation));
         // Topics that were started since the comparison are not stopped, and the result names them.
         Set<String> later = new HashSet<>(destination.read(view -> plan.topics(view, Long.MAX_VALUE)));
@@ -94,7 +98,7 @@ public final class PromoteRun {
         if (compared.findings().stream().anyMatch(MoveFinding::blocks)) {
             requireUnblocked(compared, stamp);
             // The source may have been written during that wait.
-            catchUp(destination, plan, stamp, stamp.operationId() + ".again", wait);
+            catchUp(check, plan, stamp, stamp.operationId() + ".again", wait);
             requireUnblocked(compared, stamp);
         }
         return names;
@@ -106,7 +110,8 @@ public final class PromoteRun {
             check.require(change.timeout(), CliError.LAGGING);
         } catch (CliException e) {
             throw e.error() == CliError.LAGGING
-                    ? new Change(call, change, VERB, call.mirror(), stamp).rejected(check.destination(), e, e.detail())
+                    ? new Change(call, change, VERB, call.mirror(), stamp)
+                            .rejected(check.destination(), e, e.detail().replaceAll("\\s+", " "))
                     : e;
         }
     }
@@ -131,7 +136,8 @@ public final class PromoteRun {
     }
 
     /** Returns once the destination has everything, with the highest generation of the topics that were compared. */
-    private long catchUp(Destination destination, PromotePlan plan, Stamp stamp, String requestId, Duration wait) {
+    private long catchUp(MoveCheck check, PromotePlan plan, Stamp stamp, String requestId, Duration wait) {
+        Destination destination = check.destination();
         Change carried = new Change(call, change, VERB, call.mirror(), stamp);
         Requests requests = new Requests(call, destination, call.mirror(), wait);
         // The confirmation may have taken long: the coordinator's time starts now.
@@ -158,7 +164,7 @@ public final class PromoteRun {
                                 + " --topics, or exclude it. To accept the loss of unreplicated records instead, run `mirrorctl failover "
                                 + call.mirror() + "`",
                         call.mirror(),
-                        outcome.message())
+                        check.withUncompared(MoveCheck.obstacles(outcome)))
                 : CliError.REFUSED_BY_DAEMON.with(VERB, call.mirror(), outcome.message(), "");
         throw carried.rejected(destination, failure, outcome.message());
     }
@@ -176,16 +182,29 @@ public final class PromoteRun {
         }
         if (outcome.done()) {
             notes.addAll(notes(outcome));
-            return report.with(List.copyOf(notes), Map.of());
+            return report.with(List.copyOf(notes), Map.of())
+                    .abridging(notes, "note")
+                    .withLost(
+                            report.allDone() && report.findings().stream().noneMatch(MoveFinding::lacksRecords)
+                                    ? "the comparison with the source found no unreplicated record"
+                                    : "unknown");
         }
-        notes.add(
-                "what to do: stop the clients that still use the source. If no client has written to the destination yet, run `mirrorctl start "
-                        + call.mirror() + "` with the same topics and promote again");
+        String remedy =
+                "stop the clients that still use the source. If no client has written to the destination yet, run `mirrorctl start "
+                        + call.mirror() + "` with the same topics and promote again";
         List<String> left = outcome.details()
                 .getOrDefault(PromotionCheck.LEFT_BEHIND, outcome.message())
                 .lines()
                 .toList();
-        return report.with(List.copyOf(notes), Map.of(ChangeReport.LEFT_BEHIND, String.join("; ", left)));
+        return report.with(List.copyOf(notes), Map.of(ChangeReport.LEFT_BEHIND, String.join("; ", left)))
+                .abridging(notes, "note")
+                .folding(
+                        left.size() > LEFT_SHOWN ? List.of(ChangeReport.LEFT_BEHIND) : List.of(),
+                        ChangeReport.LEFT_BEHIND + ": "
+                                + left.stream().limit(LEFT_SHOWN).collect(Collectors.joining("; "))
+                                + "; and more, which --all shows")
+                .withLost("unknown")
+                .withRemedy(remedy);
     }
 
     private RecordValue.Outcome compareAfterStop(Destination destination, PromotePlan plan, Stamp stopped) {

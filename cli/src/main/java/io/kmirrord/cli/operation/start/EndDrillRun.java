@@ -11,6 +11,7 @@ import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StartRequestPlan;
+import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -29,8 +30,9 @@ public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patter
     /** Ends the drill, or previews that in a dry run. Fails as {@link EndDrillPlan#of} and a start do. */
     public ChangeReport carryOut(Destination destination, Consent consent) {
         EndDrillPlan plan = destination.readToEnd(view -> EndDrillPlan.of(view, call.mirror(), patterns));
+        String next = "run `mirrorctl describe " + call.mirror() + "` until the mirror is healthy again";
         if (mode.dryRun()) {
-            return preview(destination, plan);
+            return preview(destination, plan).withNext(next);
         }
         if (consent.isOpen() && !plan.stopped().isEmpty()) {
             ChangeReport preview = preview(destination, plan);
@@ -38,9 +40,10 @@ public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patter
                     call,
                     VERB,
                     Stream.concat(preview.steps().stream(), preview.notes().stream())
+                            .map(Texts::withShortLists)
                             .toList());
         }
-        return end(destination, plan);
+        return end(destination, plan).withNext(next);
     }
 
     private StartRun newRun(Destination destination) {
@@ -77,7 +80,7 @@ public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patter
         ChangeReport start = StartRun.withoutEmptyDetails(run.preview(start(run, plan)));
         Map<String, String> details = new TreeMap<>(start.details());
         details.remove(DaemonRequest.StartPreview.TAKEN_OVER);
-        return report.with(start.notes(), details);
+        return StartRun.withShortTruncations(report.with(start.notes(), details));
     }
 
     private ChangeReport end(Destination destination, EndDrillPlan plan) {

@@ -15,6 +15,7 @@ import io.kmirrord.cli.plan.StartRequestPlan;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -30,8 +31,13 @@ import java.util.stream.Stream;
 public record StartRun(Change carried, Destination destination) {
     /** A request may wait that long for a daemon, even if the command does not. */
     private static final long REQUEST_LIVES_MS = 600_000;
-    /** Code of an outcome: clients wrote here since the last stop. */
-    private static final String LOCAL_RECORDS = "LOCAL_RECORDS";
+    /** Key of an outcome's details, which its message repeats. */
+    private static final String GENERATION = "generation";
+
+    /** Prefix of a partition in a key of a preview's details. */
+    private static final String TRUNCATION = "would cut ";
+
+    private static final int TRUNCATIONS_SHOWN = 12;
     /** Key of an outcome's details: topics that cannot be mirrored, separated by commas. */
     public static final String REFUSED = "refused";
 
@@ -89,11 +95,12 @@ public record StartRun(Change carried, Destination destination) {
         }
         Plan plan = new Plan(decision.plan().steps(), decision.plan().records(), goals, notes);
         return carried.await(
-                destination,
-                plan,
-                waiter,
-                details,
-                refused.stream().map(PartitionResult::refused).toList());
+                        destination,
+                        plan,
+                        waiter,
+                        details,
+                        refused.stream().map(PartitionResult::refused).toList())
+                .folding(List.of(GENERATION), "");
     }
 
     /** Returns what the start would do. Only the daemons know what the source has, and what would be truncated. */
@@ -141,9 +148,10 @@ public record StartRun(Change carried, Destination destination) {
                 requests().require("start", waiter, request, expiresMs, message -> List.of(carried.notDone(message)));
         if (!outcome.done()) {
             String details = lines(outcome.details());
-            CliException refusal = LOCAL_RECORDS.equals(outcome.details().get("code"))
-                    ? CliError.LOCAL_RECORDS.with(carried.mirror(), outcome.message(), details)
-                    : CliError.REFUSED_BY_DAEMON.with("start", carried.mirror(), outcome.message(), details);
+            CliException refusal =
+                    RefusalCode.LOCAL_RECORDS.is(outcome.details().getOrDefault("code", ""))
+                            ? CliError.LOCAL_RECORDS.with(carried.mirror(), outcome.message(), details)
+                            : CliError.REFUSED_BY_DAEMON.with("start", carried.mirror(), outcome.message(), details);
             throw carried.rejected(
                     destination, refusal.withReason(outcome.details().get("code")), outcome.message());
         }
@@ -173,13 +181,23 @@ public record StartRun(Change carried, Destination destination) {
     public static ChangeReport withoutEmptyDetails(ChangeReport report) {
         Map<String, String> details = new TreeMap<>(report.details());
         details.values().removeIf(String::isEmpty);
-        return new ChangeReport(
+        return withShortTruncations(new ChangeReport(
                 report.verb(),
                 report.mirror(),
                 report.phase(),
                 report.steps(),
                 report.partitions(),
                 report.notes(),
-                details);
+                details));
+    }
+
+    /** Leaves many truncated partitions of a preview to {@code --all}. The coordinator's message states their total. */
+    static ChangeReport withShortTruncations(ChangeReport preview) {
+        List<String> keys = preview.details().keySet().stream()
+                .filter(key -> key.startsWith(TRUNCATION))
+                .toList();
+        return keys.size() <= TRUNCATIONS_SHOWN
+                ? preview
+                : preview.folding(keys, "--all lists the records to truncate by partition");
     }
 }

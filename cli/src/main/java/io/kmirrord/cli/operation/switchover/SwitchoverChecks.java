@@ -4,6 +4,7 @@ package io.kmirrord.cli.operation.switchover;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.LiveSource;
+import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -44,16 +45,21 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
                                         topics, fenced, confirmConsumers, stoppedMs, expiresMs),
                                 Requests.Cleanup.REQUEST,
                                 interrupted,
-                                (key, outcome) -> result(outcome)))
+                                (key, outcome) -> result(outcome, stoppedMs)))
                 .orElseGet(() -> new Result(
                         Optional.of("the mirror's coordinator on " + destination.name() + " did not respond in time"),
                         List.of(),
                         Optional.empty()));
     }
 
-    private static Result result(RecordValue.Outcome outcome) {
+    private static Result result(RecordValue.Outcome outcome, long stoppedMs) {
         return new Result(
-                outcome.done() ? Optional.empty() : Optional.of(outcome.message()),
+                outcome.done()
+                        ? Optional.empty()
+                        : Optional.of(
+                                stoppedMs == DaemonRequest.PromotionCheck.BEFORE_STOP
+                                        ? MoveCheck.obstacles(outcome)
+                                        : outcome.message()),
                 outcome.details()
                         .getOrDefault(DaemonRequest.PromotionCheck.NOTES, "")
                         .lines()

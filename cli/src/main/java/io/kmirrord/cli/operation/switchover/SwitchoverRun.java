@@ -60,6 +60,7 @@ import org.jspecify.annotations.Nullable;
 public final class SwitchoverRun {
     public static final String VERB = "switchover";
     private static final String TO_RESTART = "transactional ids to restart";
+    private static final String LOST = "records lost";
     private static final String AGAIN = "run the same command again to complete the switchover";
 
     /** The time by which a hold outlives the command's own timeout, so that a running command reopens the source first. */
@@ -74,6 +75,10 @@ public final class SwitchoverRun {
     private final HoldRequests requests;
 
     private final Set<String> notes = new LinkedHashSet<>();
+
+    /** The notes that are from the coordinator. */
+    private final Set<String> compared = new LinkedHashSet<>();
+
     private final Map<String, String> details = new TreeMap<>(Map.of(
             TO_RESTART, "unknown (the switchover is already committed, or the coordinator is older than 0.4.0)"));
     private List<MoveFinding> findings = List.of();
@@ -144,7 +149,7 @@ public final class SwitchoverRun {
 
     private ChangeReport planned(SwitchoverPlan plan, List<String> steps) {
         OlderRecords older = pair.older(plan.direction());
-        return new ChangeReport(
+        return summarized(new ChangeReport(
                         VERB,
                         call.mirror(),
                         ChangeReport.Phase.DRY_RUN,
@@ -154,7 +159,7 @@ public final class SwitchoverRun {
                         plan.roles())
                 .with(older.notes(), older.details())
                 .with(plan.reverse().notes(), details)
-                .withFindings(findings);
+                .withFindings(findings));
     }
 
     /** Returns the steps for a source without a state topic, whose listeners cannot be checked yet. */
@@ -192,7 +197,7 @@ public final class SwitchoverRun {
                             : "the command ended with exit code " + exitCode);
             return report;
         } catch (CliException e) {
-            history.end(false, e.detail());
+            history.end(false, e.detail().replaceAll("\\s+", " "));
             throw e;
         }
     }
@@ -210,13 +215,22 @@ public final class SwitchoverRun {
         } else {
             ChangeReport opened = open(plan, stamp, committed, clients);
             if (!opened.allDone()) {
-                return opened.with(List.of("what to do: " + AGAIN), plan.roles());
+                return opened.with(List.of(), plan.roles()).withRemedy(AGAIN);
             }
             findings = opened.findings();
         }
         compare(plan, stamp);
-        ChangeReport reversed = reverse(plan, clients);
-        return loss == null ? reversed : reversed.withLoss(loss, List.of());
+        ChangeReport reversed = summarized(reverse(plan, clients));
+        if (details.containsKey(ChangeReport.LEFT_BEHIND)) {
+            reversed = reversed.withRemedy("resolve what is listed, then " + AGAIN);
+        }
+        return loss == null ? reversed.withLost("unknown") : reversed.withLoss(loss, List.of());
+    }
+
+    private ChangeReport summarized(ChangeReport report) {
+        return report.folding(List.of(LOST), "")
+                .abridging(compared, "note")
+                .opening("check that the applications use " + pair.here().name());
     }
 
     /** Returns the clients to move, which are checked now because they are moved only after the commit. */
@@ -262,8 +276,9 @@ public final class SwitchoverRun {
         SwitchoverChecks.Result result = checks.run(
                 patterns.texts(), false, PromotionCheck.BEFORE_STOP, change.timeout(), "nothing was changed");
         if (result.problem().isPresent()) {
-            CliException blocked =
-                    CliError.NO_SWITCHOVER.with(call.mirror(), result.problem().get());
+            String problem = result.problem().get();
+            String reason = pair.here().change(destination -> check(destination).withUncompared(problem));
+            CliException blocked = CliError.NO_SWITCHOVER.with(call.mirror(), reason);
             throw blocked.withRemedy(blocked.remedy() + ". To leave a topic behind, select the others with --topics");
         }
         report(result);
@@ -273,7 +288,12 @@ public final class SwitchoverRun {
 
     private void report(SwitchoverChecks.Result result) {
         notes.addAll(result.notes());
+        compared.addAll(result.notes());
         result.transactionalIds().ifPresent(ids -> details.put(TO_RESTART, ids));
+    }
+
+    private String withFullDisks(String problem) {
+        return pair.here().change(destination -> check(destination).withFullDisks(problem));
     }
 
     private MoveCheck check(Destination destination) {
@@ -301,7 +321,7 @@ public final class SwitchoverRun {
             SwitchoverChecks.Result result =
                     checks.run(plan.mirrored(), true, PromotionCheck.BEFORE_STOP, left.get(), interrupted);
             report(result);
-            problem = result.problem();
+            problem = result.problem().map(this::withFullDisks);
             if (problem.isEmpty()) {
                 step("committing");
                 // Includes those of an earlier run, which may have been aborted by force since they were read.
@@ -391,11 +411,11 @@ public final class SwitchoverRun {
         }
         if (result.problem().isPresent()) {
             details.put(ChangeReport.LEFT_BEHIND, result.problem().get());
-            notes.add("what to do: resolve what is listed, then " + AGAIN);
+
         } else if (plan.direction().started().isEmpty() && findings.stream().noneMatch(MoveFinding::lacksRecords)) {
             // A topic that is already mirrored back can no longer be compared, and equal end offsets do not show
             // removed records.
-            details.put("records lost", "0");
+            details.put(LOST, "0");
             loss = Figure.of(new Quantity.Exact(0, call.clock().millis()));
         }
     }

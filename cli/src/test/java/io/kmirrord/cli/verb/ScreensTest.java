@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.cli.fake.FakeCluster;
+import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.MirrorReports;
+import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.testkit.junit.Golden;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The output of {@code describe}, the plans and the moves, as an operator sees it on a terminal. */
+final class ScreensTest {
+    private static final int LINES = 40;
+    private static final String DISK = "/data/kafka on broker 2";
+    private static final List<String> COMMANDS = List.of(
+            "describe west",
+            "plan failover west",
+            "plan failover west --consistent",
+            "plan promote west",
+            "plan switchover west",
+            "failover west --dry-run",
+            "failover west",
+            "failover west --consistent",
+            "failover west --drill",
+            "end-drill west --yes",
+            "stop west",
+            "promote west",
+            "switchover west",
+            "plan failback west --peer west",
+            "failback west");
+
+    @TempDir
+    Path dir;
+
+    @ParameterizedTest
+    @CsvSource({"healthy, 0, false", "dead-source, 0, true", "5-damaged, 1, false", "1000-damaged, 200, false"})
+    void everyCommandFitsOneScreen(String name, int damaged, boolean dead) throws IOException {
+        List<String> screens = new ArrayList<>();
+        for (String command : COMMANDS) {
+            Scene scene = new Scene(dir, command.endsWith("--consistent"));
+            scene.damage(damaged);
+            if (dead) {
+                scene.killSource();
+            }
+            if (command.contains("failback") || command.startsWith("end-drill")) {
+                scene.run("failover west --yes" + (command.contains("failback") ? "" : " --drill"));
+                scene.diverge();
+            }
+            String line = command;
+            if (command.startsWith("failback")) {
+                line += Pattern.compile(" --confirm-loss [0-9]+")
+                        .matcher(scene.run(command).out().replaceAll("\\s+", " "))
+                        .results()
+                        .map(match -> match.group())
+                        .findFirst()
+                        .orElse("");
+            }
+            FakeCluster.Run run = scene.run(line);
+            screens.add("$ mirrorctl " + line + "  # exit code " + run.exitCode() + "\n" + run.out());
+        }
+        Golden.check("screens-" + name + ".txt", String.join("\n\n", screens));
+        screens.forEach(ScreensTest::assertFits);
+    }
+
+    /** The terminal itself breaks the lines of a prompt. */
+    private static void assertFits(String screen) {
+        assertThat(screen.lines()
+                        .mapToInt(line -> 1 + (line.length() - 1) / Scene.COLUMNS)
+                        .sum())
+                .as(screen)
+                .isLessThanOrEqualTo(LINES);
+    }
+
+    private static String text(Scene scene, String line) {
+        return scene.run(line).out().replaceAll("\\s+", " ");
+    }
+
+    private Scene damaged(int each) throws IOException {
+        Scene scene = new Scene(dir, false);
+        scene.damage(each);
+        return scene;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"describe west", "plan failover west", "failover west --yes"})
+    void allListsWhatASummaryCounts(String command) throws IOException {
+        assertThat(text(damaged(20), command)).contains("20 topics").doesNotContain("table119", "RETAINS_LESS");
+        assertThat(text(damaged(20), command + " --all")).contains("table119 has 119 older offsets", "RETAINS_LESS");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"describe west", "failover west --yes"})
+    void aSummaryKeepsEveryCause(String command) throws IOException {
+        Scene scene = damaged(20);
+        List<FailureCode> codes = Stream.of(FailureCode.values())
+                .filter(code -> code != FailureCode.SOURCE_UNREACHABLE)
+                .toList();
+        for (FailureCode code : codes) {
+            String topic = "z" + codes.indexOf(code);
+            scene.mirrored(topic);
+            scene.east.state.seed(Samples.failed("west", topic, 0, code, 1, -1));
+        }
+        String screen = scene.run(command).out();
+        assertFits(screen);
+        assertThat(screen)
+                .contains(codes.stream().map(FailureCode::name).toList())
+                .contains("HISTORY_DELETED");
+    }
+
+    @Test
+    void aRareFailureIsListedAmongManyWaitingPartitions() throws IOException {
+        Scene scene = damaged(0);
+        IntStream.range(0, 100).forEach(number -> scene.mirrored("a" + number));
+        scene.east.state.react(
+                record -> List.of(Samples.failed("west", "payments", 0, FailureCode.EPOCH_LIMIT, 1, -1)));
+        String screen = scene.run("failover west --yes --timeout 1ms").out();
+        assertFits(screen);
+        assertThat(screen)
+                .containsSubsequence("payments-0", "EPOCH_LIMIT", "a0-0", "97 more partitions")
+                .doesNotContain("move the applications");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"describe west", "plan failover west", "plan failover west --consistent", "failover west --yes"})
+    void anUnknownLossIsNotZero(String command) throws IOException {
+        Scene scene = new Scene(dir, true);
+        scene.east.progress.clear();
+        if (!command.endsWith("--consistent")) {
+            scene.east.state.lead(StatePartitions.of("west"), 3);
+        }
+        assertThat(text(scene, command)).containsPattern("Lost[a-z ]*: unknown").doesNotContain("0 records");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "plan failover west",
+                "failover west --dry-run",
+                "failover west",
+                "failover west --yes",
+                "failover west --yes -o json",
+                "failover west --drill",
+                "stop west --yes"
+            })
+    void aPlainFailoverNamesTheProtectionThatItIgnores(String command) throws IOException {
+        for (boolean enabled : List.of(true, false)) {
+            Scene scene = new Scene(dir, enabled);
+            scene.east.type("no");
+            String text = text(scene, command);
+            assertThat(text.contains("only `failover --consistent` applies it"))
+                    .as(text)
+                    .isEqualTo(enabled);
+            assertThat(enabled && text.contains("rebuilt")).as(text).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "failover west --yes",
+                "failover west --yes --all",
+                "failover west --yes -o json",
+                "failover west --drill",
+                "stop west",
+                "plan failover west"
+            })
+    void aFailoverDoesNotGiveTheAdviceForAStandby(String command) throws IOException {
+        assertThat(text(damaged(1), command)).contains("100 older offsets").doesNotContain("--accept", "from scratch");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeletedTopicIsNeitherMirroringNorAboutToOpen(boolean replaced) throws IOException {
+        Scene scene = damaged(0);
+        scene.east.topics.compute("orders", (name, topic) -> replaced ? Samples.facts("another", 1) : null);
+        assertThat(text(scene, "describe west --all"))
+                .contains("orders-0 UNKNOWN 1200 -", "deleted on the destination");
+        assertThat(text(scene, "list")).contains("MIRRORING 1, UNKNOWN 1");
+        assertThat(text(scene, "plan failover west"))
+                .contains("would make 1 topic", "deleted on the destination")
+                .doesNotContain("automatically");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start west --topics orders", "end-drill west --yes"})
+    void theGenerationIsPrintedOnce(String command) throws IOException {
+        Scene scene = damaged(0);
+        scene.run("failover west --drill");
+        assertThat(text(scene, command)).containsOnlyOnce("generation");
+    }
+
+    @Test
+    void aDeadSourceIsPrintedOnce() throws IOException {
+        Scene scene = damaged(0);
+        scene.killSource();
+        assertThat(text(scene, "describe west")).containsOnlyOnce("no response").doesNotContain("no broker");
+        assertThat(text(scene, "describe west --all")).containsOnlyOnce("no broker");
+        scene.run("failover west");
+        assertThat(text(scene, "describe west --all")).containsOnlyOnce("no broker");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "switchover west, false",
+        "switchover west, true",
+        "plan switchover west, false",
+        "promote west, false",
+        "pause west --timeout 1ms, false"
+    })
+    void aTimeoutNamesTheFullDisk(String command, boolean closed) throws IOException {
+        Scene scene = damaged(0);
+        scene.report(MirrorReports.DISKS, new Skipped("directory", DISK, "DISK_LOW", "has reached disk.floor.bytes"));
+        scene.store();
+        (closed ? scene.lateObstacles : scene.obstacles).add("timed out: orders-0 is 5 records behind");
+        assertThat(text(scene, command))
+                .containsPattern("timed out|timeout expired")
+                .containsOnlyOnce(DISK);
+    }
+
+    @Test
+    void aLongListIsShortenedUnlessItIsPartOfACommand() {
+        String names =
+                IntStream.range(0, 20_000).mapToObj(number -> "t" + number).collect(Collectors.joining(","));
+        assertThat(Texts.withShortLists("would start " + names + ",and 7 more; would truncate $1"))
+                .endsWith("t8, t9 and 19997 more; would truncate $1");
+        assertThat(Texts.withShortLists("run start --topics " + names)).endsWith(names);
+    }
+}
