@@ -41,6 +41,16 @@ public interface BridgeClient extends AutoCloseable {
     <R extends Response> CompletableFuture<R> send(Request request, Class<R> answer, Runnable onReleased);
 
     /**
+     * Runs calls of {@link #send} so that their requests are written together. The bridge wakes the followers once for appends that
+     * arrive together.
+     *
+     * @param sends runs on the calling thread; must not block
+     */
+    default void together(Runnable sends) {
+        sends.run();
+    }
+
+    /**
      * Follows leadership: the listener gets a snapshot after each (re)connect, then changes, on the client's thread, and
      * {@link WatchListener#onDisconnected} when the connection is lost. Changes that the client does not read in time
      * arrive merged into one.

@@ -55,6 +55,13 @@ final class ClientLoop implements Runnable {
         return true;
     }
 
+    /** Keeps the thread from taking steps until all are handed in. From any thread. */
+    void together(Runnable calls) {
+        synchronized (lock) {
+            calls.run();
+        }
+    }
+
     void stop() {
         synchronized (lock) {
             stopped = true;

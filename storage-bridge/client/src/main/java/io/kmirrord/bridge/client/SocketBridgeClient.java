@@ -53,6 +53,11 @@ final class SocketBridgeClient implements BridgeClient {
         return future;
     }
 
+    @Override
+    public void together(Runnable sends) {
+        loop.together(sends);
+    }
+
     private boolean reserve(long bytes) {
         while (true) {
             long now = inFlightBytes.get();

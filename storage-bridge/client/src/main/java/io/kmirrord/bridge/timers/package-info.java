@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The long timers of the daemon and the bridge. */
+/** Timers that the daemon and the bridge share. */
 @NullMarked
 package io.kmirrord.bridge.timers;
 

@@ -43,6 +43,11 @@ final class NodeOperations implements BridgeOperations {
         return linkedOrRefuse().handle(request);
     }
 
+    @Override
+    public Response append(Request.Append request, Consumer<Runnable> wakeUps) throws BridgeException {
+        return linkedOrRefuse().append(request, wakeUps);
+    }
+
     /** Carries out what the bridge of another node asks for. */
     Response handleForOthers(Request request) throws BridgeException {
         return request instanceof Request.Hello hello

@@ -29,6 +29,15 @@ public interface BridgeOperations {
     Response handle(Request request) throws BridgeException;
 
     /**
+     * As {@link #handle} for an APPEND, but the caller decides when the waiting fetches of followers and consumers are completed.
+     *
+     * @param wakeUps receives the task that completes them, before this method returns
+     */
+    default Response append(Request.Append request, Consumer<Runnable> wakeUps) throws BridgeException {
+        return handle(request);
+    }
+
+    /**
      * Starts a stream: calls {@code sink} with a snapshot, then with each change, from any bridge thread, one at a
      * time. The sink does not block and throws nothing: what the peer does not read in time is merged. Ends when the
      * returned handle is closed.

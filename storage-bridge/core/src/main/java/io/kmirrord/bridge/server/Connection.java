@@ -138,6 +138,8 @@ final class Connection {
             refuseAndClose(0, e);
         } catch (IOException e) {
             close(e.toString());
+        } finally {
+            dispatcher.startSubmitted();
         }
         updateInterest();
     }

@@ -7,6 +7,8 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Frames;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,10 @@ final class Dispatcher {
     private final ThreadPoolExecutor truncationPool;
     private final ThreadPoolExecutor controllerPool;
     private final LogLimiter limiter = new LogLimiter(LOG, System::nanoTime);
+    private final WakeUps wakeUps = new WakeUps(limiter);
+    /** Submitted and not started, in order. Confined to the I/O loop. */
+    private final Queue<Runnable> submitted = new ArrayDeque<>();
+
     private volatile boolean closed;
 
     Dispatcher(ServerConfig config, BridgeOperations operations, ServerCounters counters, AuditLog auditLog) {
@@ -46,7 +52,10 @@ final class Dispatcher {
         this.controllerPool = BridgeThreads.pool("controller", CONTROLLER_THREADS);
     }
 
-    /** Hands in a request. The body is released when it is carried out, refused or dropped. Does not block. */
+    /**
+     * Hands in a request, on the I/O loop. The body is released when it is carried out, refused or dropped. A small append waits for
+     * {@link #startSubmitted}, so that it cannot finish before the rest of its round has been read. Does not block.
+     */
     void submit(Connection connection, long correlationId, Request request, BodyBuffer body) {
         counters.requestsTotal.incrementAndGet();
         int inFlight = counters.requestsInFlight.incrementAndGet();
@@ -56,12 +65,24 @@ final class Dispatcher {
             finish(connection, correlationId, body, new Response.Refused(ErrorCode.OVERLOADED, maxInFlight, message));
             return;
         }
-        queues.submit(
-                request.orderedBy(),
-                new PartitionQueues.Job(
-                        poolOf(request),
-                        () -> run(connection, correlationId, request, body),
-                        problem -> notStarted(connection, correlationId, body, problem)));
+        PartitionQueues.Job job = new PartitionQueues.Job(
+                poolOf(request),
+                () -> run(connection, correlationId, request, body),
+                problem -> notStarted(connection, correlationId, body, problem));
+        if (WakeUps.covers(request)) {
+            wakeUps.expect();
+            submitted.add(() -> queues.submit(request.orderedBy(), job.followedBy(wakeUps::finished)));
+        } else {
+            startSubmitted();
+            queues.submit(request.orderedBy(), job);
+        }
+    }
+
+    /** Starts the small appends that were submitted. The I/O loop calls it whenever it stops reading from a connection. */
+    void startSubmitted() {
+        while (!submitted.isEmpty()) {
+            submitted.remove().run();
+        }
     }
 
     private ThreadPoolExecutor poolOf(Request request) {
@@ -103,7 +124,9 @@ final class Dispatcher {
 
     private Response carryOut(Request request) {
         try {
-            Response response = operations.handle(request);
+            Response response = WakeUps.covers(request)
+                    ? operations.append((Request.Append) request, wakeUps::defer)
+                    : operations.handle(request);
             if (response == null) {
                 throw new IllegalStateException("operation returned null");
             }

@@ -17,7 +17,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionQueues {
     /** A job. {@code run} throws nothing. */
-    record Job(Executor executor, Runnable run, Consumer<Throwable> onNotStarted) {}
+    record Job(Executor executor, Runnable run, Consumer<Throwable> onNotStarted) {
+        /** Returns a job with a last step, which runs even if the job is not started. */
+        Job followedBy(Runnable last) {
+            Runnable both = () -> {
+                run.run();
+                last.run();
+            };
+            return new Job(executor, both, onNotStarted.andThen(problem -> last.run()));
+        }
+    }
 
     /** Jobs behind the one that runs; no entry for a partition where none runs. Guarded by this. */
     private final Map<TopicIdPartition, Deque<Job>> waiting = new HashMap<>();

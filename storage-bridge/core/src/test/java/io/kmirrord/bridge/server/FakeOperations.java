@@ -24,6 +24,7 @@ final class FakeOperations implements BridgeOperations {
     }
 
     final Queue<Request> ran = new ConcurrentLinkedQueue<>();
+    final Queue<Integer> woken = new ConcurrentLinkedQueue<>();
     final List<Consumer<Response.WatchUpdate>> watchers = new CopyOnWriteArrayList<>();
     private final AtomicInteger watchesToRefuse = new AtomicInteger();
     private volatile Script script = FakeOperations::byDefault;
@@ -44,6 +45,13 @@ final class FakeOperations implements BridgeOperations {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    @Override
+    public Response append(Request.Append request, Consumer<Runnable> wakeUps) throws BridgeException {
+        Response response = handle(request);
+        wakeUps.accept(() -> woken.add(request.partition().partition()));
+        return response;
     }
 
     /** Refuses the next so many watches. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
@@ -80,7 +81,8 @@ final class AppendOps {
         return token == 0 ? tokens.incrementAndGet() : token;
     }
 
-    Response.Appended append(Request.Append request) throws BridgeException {
+    /** @param wakeUps receives the task that completes the fetches that wait for the partition */
+    Response.Appended append(Request.Append request, Consumer<Runnable> wakeUps) throws BridgeException {
         Replica replica = replicas.find(request.partition());
         BatchScan scan = BatchScan.of(request.records());
         tiers.checkAppend(replica, request, scan);
@@ -98,7 +100,7 @@ final class AppendOps {
                 }
             }
         }
-        replica.partition().tryCompleteDelayedRequests();
+        wakeUps.accept(() -> replica.partition().tryCompleteDelayedRequests());
         mark(replica.name().topic(), scan);
         return appended;
     }

@@ -30,6 +30,7 @@ public final class KafkaOperations implements BridgeOperations {
     private volatile @Nullable TruncationChecks truncationChecks;
     private volatile @Nullable Map<Class<? extends Request>, Handler<Request>> handlers;
     private volatile MetadataImage image = MetadataImage.EMPTY;
+    private volatile @Nullable AppendOps appendOps;
 
     private interface Handler<R extends Request> {
         Response handle(R request) throws BridgeException;
@@ -81,7 +82,7 @@ public final class KafkaOperations implements BridgeOperations {
         ReadOps reads = new ReadOps(node, replicas, cleaner);
         on(map, Request.Describe.class, reads::describe);
         on(map, Request.Begin.class, appends::begin);
-        on(map, Request.Append.class, appends::append);
+        on(map, Request.Append.class, request -> appends.append(request, Runnable::run));
         on(map, Request.Truncate.class, cuts::truncate);
         on(map, Request.CheckTruncations.class, checks::check);
         on(map, Request.RestartAt.class, restarts::restartAt);
@@ -108,6 +109,7 @@ public final class KafkaOperations implements BridgeOperations {
         ProduceTimesOp produceTimes = new ProduceTimesOp();
         on(map, Request.ProduceTimes.class, request -> produceTimes.read());
         addController(map);
+        appendOps = appends;
         handlers = map;
         return map;
     }
@@ -148,6 +150,19 @@ public final class KafkaOperations implements BridgeOperations {
             return controllers.check(check);
         }
         return request.isForController() ? controllers.askActive(request) : carryOut(request);
+    }
+
+    @Override
+    public Response append(Request.Append request, Consumer<Runnable> wakeUps) throws BridgeException {
+        AppendOps appends = appendOps;
+        if (appends == null) {
+            return carryOut(request);
+        }
+        try {
+            return appends.append(request, wakeUps);
+        } catch (Throwable e) {
+            throw Failures.toRefusal(request, e);
+        }
     }
 
     /** Carries a request out on this node, also one for the controller: what the bridges of other nodes ask for. */
