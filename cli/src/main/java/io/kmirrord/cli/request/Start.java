@@ -7,9 +7,12 @@ import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.start.StartRun;
 import io.kmirrord.cli.plan.StartRequestPlan;
+import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 
 /** A request to start replicating topics. The components are those of {@link StartRequestPlan}. */
@@ -79,8 +82,16 @@ public record Start(
         return with(
                 call,
                 state,
-                (run, plan) ->
-                        mode.dryRun() ? StartRun.withoutEmptyDetails(run.preview(plan)) : run.start(plan, List.of()));
+                (run, plan) -> mode.dryRun()
+                        ? StartRun.withoutEmptyDetails(run.preview(plan))
+                        : reminded(call, state, run.start(plan, List.of())));
+    }
+
+    private static ChangeReport reminded(Invocation call, LazyState state, ChangeReport started) {
+        return started.with(
+                ReadinessReport.afterStart(call.mirror(), call.heartbeats(state.get())).stream()
+                        .toList(),
+                Map.of());
     }
 
     /** Opens the state topic, and passes the start to an action that previews it or carries it out. */
