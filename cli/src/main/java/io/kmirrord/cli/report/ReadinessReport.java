@@ -2,7 +2,6 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.facts.Heartbeats;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.FindingCode;
@@ -81,9 +80,10 @@ public record ReadinessReport(
         items.forEach(item -> settings.putAll(item.settings()));
         StringBuilder command = new StringBuilder("mirrorctl config " + mirror);
         settings.forEach((key, value) -> command.append(" --set ")
-                .append(Texts.shellWord(key))
-                .append('=')
-                .append(Texts.shellWord(value)));
+                .append(
+                        Texts.shellWord(value).equals(value)
+                                ? Texts.shellWord(key) + "=" + value
+                                : Texts.shellWord(key + "=" + value)));
         return new ReadinessReport(
                 items.stream().noneMatch(Item::needsAttention), items, settings.isEmpty() ? null : command.toString());
     }
@@ -119,8 +119,7 @@ public record ReadinessReport(
     private static Optional<String> openItems(String mirror, ReadinessSummary summary) {
         return summary.open().isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "Not ready for a disaster: " + Plural.of(summary.open().size(), "item is", "items are")
-                                + " open; run `mirrorctl check " + mirror + "`.");
+                : Optional.of("Not ready for a disaster (" + summary.open().get(0)
+                        + (summary.open().size() > 1 ? " and more" : "") + "); run `mirrorctl check " + mirror + "`.");
     }
 }

@@ -124,7 +124,7 @@ record ReadinessText(String mirror, ReadinessReport report, boolean all) {
         return switch (place) {
             case SOURCE -> "on the source";
             case DESTINATION -> "on the destination";
-            case PROFILE -> "add to the source profile on every host";
+            case PROFILE -> "merge into the source profile on every host";
         };
     }
 }

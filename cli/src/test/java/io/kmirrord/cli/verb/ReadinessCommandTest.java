@@ -3,12 +3,14 @@ package io.kmirrord.cli.verb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.cli.facts.Heartbeats;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
+import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;
@@ -17,7 +19,9 @@ import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.SourceProblem;
@@ -109,7 +113,7 @@ final class ReadinessCommandTest {
         problems.put(
                 "connection",
                 new SourceProblem(
-                                "cannot connect to west-source:9092: Connection refused",
+                                "no broker responded: bootstrap address west-source:9092, unreachable from this host (Connection refused: west-source:9092)",
                                 FailureCode.SOURCE_UNREACHABLE.remedy())
                         .stored());
         cluster.progress.clear();
@@ -166,6 +170,35 @@ final class ReadinessCommandTest {
     void anUnreadableItemIsUnknown(String stored) {
         damagedDetails.put("users", stored);
         assertThat(check(ExitCode.OK, ExitCode.PARTIAL)).contains("users (unknown)", "1 unknown, 14 ready");
+    }
+
+    @Test
+    void theReminderOfAStartFollowsTheCoordinatorsLastReport() {
+        List<String> current = DaemonRequest.CoordinatorRequest.types();
+        assertThat(afterStart(current, ReadinessSummary.NONE)).startsWith("To see whether");
+        assertThat(afterStart(current, new ReadinessSummary(true, List.of("acls", "drill"), List.of())))
+                .isEqualTo("Not ready for a disaster (acls and more); run `mirrorctl check west`.");
+        assertThat(afterStart(current, new ReadinessSummary(true, List.of(), List.of())))
+                .isEmpty();
+        assertThat(afterStart(List.of(), ReadinessSummary.NONE)).isEmpty();
+    }
+
+    private static String afterStart(List<String> requests, ReadinessSummary summary) {
+        RecordValue.Heartbeat heartbeat = new RecordValue.Heartbeat(
+                1,
+                "h",
+                "1",
+                true,
+                0,
+                "",
+                null,
+                requests,
+                Map.of("west", new Coordinated(0, Map.of(), -1, summary)),
+                List.of(),
+                List.of(),
+                List.of());
+        return ReadinessReport.afterStart("west", new Heartbeats(Map.of(1, heartbeat), Map.of(), 0))
+                .orElse("");
     }
 
     @Test

@@ -39,7 +39,7 @@ public enum Risk {
     ACLS_MANUAL(
             Status.OPEN,
             "applications would lack ACLs that cannot be synced safely",
-            "create them with kafka-acls.sh; an ALLOW on all topics includes the state topic"),
+            "create them with kafka-acls.sh; an ALLOW on * includes kmirrord's topics and transactional ids"),
     NO_AUTHORIZER(
             Status.OPEN,
             "the destination has no authorizer, so every client could read and write",
@@ -61,7 +61,9 @@ public enum Risk {
             "groups run on both clusters, so the sync could make them skip records",
             "stop them on the destination, or list them in groups.exclude"),
     LOWER_MIN_ISR(
-            Status.OPEN, "acks=all would wait for fewer replicas than on the source", "raise min.insync.replicas"),
+            Status.OPEN,
+            "acks=all would wait for fewer replicas than on the source",
+            "raise it with the mirror's topic.config.min.insync.replicas"),
     MIN_ISR_NOT_RAISABLE(
             Status.OPEN,
             "acks=all would wait for fewer replicas than on the source",

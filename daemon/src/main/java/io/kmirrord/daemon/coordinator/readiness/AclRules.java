@@ -141,10 +141,11 @@ record AclRules(Reads reads) {
                 : topics.subMap(name, true, name, true).values();
     }
 
+    /** An ALLOW on all topics or transactional ids would let an application change the state topic or fence the daemons. */
     private static boolean isSyncable(AclBinding acl) {
-        boolean allTopics = acl.pattern().resourceType() == ResourceType.TOPIC
+        boolean includesOurs = acl.pattern().resourceType() != ResourceType.GROUP
                 && acl.pattern().name().equals(ANY);
-        return !(allTopics && isAllow(acl))
+        return !(includesOurs && isAllow(acl))
                 && PLAIN.matcher(acl.pattern().name()).matches()
                 && PLAIN.matcher(acl.entry().principal()).matches();
     }

@@ -226,6 +226,15 @@ final class StateCleanupTest {
     }
 
     @Test
+    void theHistoryKeepsTheLastDrill() {
+        operation("first", "end-drill", 12, "t-live");
+        operation("last", "end-drill", 13, "t-live");
+        IntStream.range(20, 25).forEach(at -> operation("p" + at, "pause", at, "t-live"));
+        passTheDelay();
+        assertThat(history()).containsOnly("last", "p23", "p24");
+    }
+
+    @Test
     void aStoppedMirrorForgetsDeletedTopicsButNoResultSinceItsStop() {
         site.topic.put(
                 new RecordKey.MirrorTopic("m", "t-live", 10, 1, "op"),

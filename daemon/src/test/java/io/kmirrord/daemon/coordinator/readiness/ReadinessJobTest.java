@@ -163,7 +163,16 @@ final class ReadinessJobTest {
 
     @Test
     void aSyncThatCouldDoHarmIsNotInTheCommand() {
-        source.fakeAcls().put(FakeAcls.read("*", "User:app"), FakeAcls.read("orders", "User:x,topic;*;*;*;*"));
+        source.fakeAcls()
+                .put(
+                        FakeAcls.read("*", "User:app"),
+                        FakeAcls.acl(
+                                ResourceType.TRANSACTIONAL_ID,
+                                "*",
+                                "User:app",
+                                AclOperation.WRITE,
+                                AclPermissionType.ALLOW),
+                        FakeAcls.read("orders", "User:x,topic;*;*;*;*"));
         assertThat(expect(Precaution.ACLS, Risk.ACLS_MANUAL, "orders").settings())
                 .isEmpty();
         source.fakeAcls().put(FakeAcls.read("orders", "User:app"));
