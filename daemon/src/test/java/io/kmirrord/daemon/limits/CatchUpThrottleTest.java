@@ -96,6 +96,18 @@ final class CatchUpThrottleTest {
     }
 
     @Test
+    void aHarmlessCatchUpReachesItsFullSpeedInAboutHalfAMinute() {
+        chance = 0;
+        harmful = 1_000 * MB;
+        possible = 0;
+        run(10);
+        possible = 300 * MB;
+        assertThat(run(20)).isBetween(19 * MB, 22 * MB);
+        run(11);
+        assertThat(run(1)).isEqualTo(possible);
+    }
+
+    @Test
     void theNextCopyBeginsSlowly() {
         double fetches = possible;
         possible = 0;
