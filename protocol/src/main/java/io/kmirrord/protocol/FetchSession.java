@@ -70,6 +70,9 @@ public interface FetchSession extends AutoCloseable {
         });
     }
 
+    /** Replaces {@link FetchOptions#maxBytes}, between two fetches. It must not exceed the value that the session was opened with. */
+    void maxBytes(int bytes);
+
     /** Returns the number of connections that have carried its fetches. An idle one is replaced without a failed fetch. */
     int connections();
 

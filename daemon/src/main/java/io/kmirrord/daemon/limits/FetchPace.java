@@ -171,6 +171,7 @@ public final class FetchPace {
         private final Queue<Fetch> yielding = new ArrayDeque<>();
 
         private final Limit limit;
+        private final FetchInterval interval = new FetchInterval(System::currentTimeMillis, timer);
         /** The time in which only the limit for clients has held fetches back, up to {@link #countedNanos}. */
         private long yieldedNanos;
 
@@ -179,6 +180,11 @@ public final class FetchPace {
 
         private Mirror(long now) {
             limit = new Limit(now);
+        }
+
+        /** Returns the timing of the mirror's rounds. */
+        public FetchInterval interval() {
+            return interval;
         }
 
         /** Sets what this daemon fetches for the mirror in a second at most; 0: no limit. */

@@ -110,6 +110,10 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 found.add(key.mirror());
             } else if (record.key() instanceof RecordKey.ConfigSync key) {
                 touched.add(key.mirror());
+            } else if (record.key() instanceof RecordKey.Request key
+                    && RoundRules.announcesMove(record.value())
+                    && view.mirror(key.mirror()).isPresent()) {
+                parts.pace().of(key.mirror()).interval().suspend(RoundRules.PLANNED_MOVE);
             }
         }
         // With the desired states too: what was found of another generation does not count.
@@ -165,6 +169,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
             }
             MirrorInfo now = info.get();
             parts.pace().of(name).limit(now.fetchBytesPerSecond());
+            parts.pace().of(name).interval().set(now.fetchIntervalMs());
             if (before != null && now.beginsAnewAfter(before)) {
                 LOG.info("mirror {}: other settings", name);
                 CompletableFuture<Void> unused = end(name);

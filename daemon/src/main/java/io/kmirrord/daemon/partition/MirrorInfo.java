@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,19 +33,24 @@ record MirrorInfo(
         @Nullable String sourceClusterId,
         Map<String, StateView.DesiredTopic> topics,
         Set<String> ownRetention,
-        Set<String> limited) {
+        Set<String> limited,
+        long fetchIntervalMs) {
 
     /** Reads a view, on its thread. */
     static MirrorInfo of(StateView view, String name, RecordValue.Mirror definition) {
         Map<String, StateView.DesiredTopic> topics = Map.copyOf(view.topics(name));
         Set<String> own = ownRetention(view, name, topics);
         Map<String, String> config = definition.config();
-        Set<String> limited = Set.copyOf(view.rpoLimits(name).keySet());
+        Map<String, RpoLimit> limits = view.rpoLimits(name);
+        Set<String> limited = Set.copyOf(limits.keySet());
         String source = definition.sourceClusterId();
         try {
-            return new MirrorInfo(name, config, MirrorSettings.parse(config), "", source, topics, own, limited);
+            MirrorSettings settings = MirrorSettings.parse(config);
+            long intervalMs = RoundRules.intervalMs(
+                    definition, settings, limits.values().stream().mapToLong(RpoLimit::maxMs));
+            return new MirrorInfo(name, config, settings, "", source, topics, own, limited, intervalMs);
         } catch (SettingsException e) {
-            return new MirrorInfo(name, config, null, String.join("; ", e.problems()), source, topics, own, limited);
+            return new MirrorInfo(name, config, null, String.join("; ", e.problems()), source, topics, own, limited, 0);
         }
     }
 
@@ -62,7 +68,7 @@ record MirrorInfo(
         return Set.copyOf(own);
     }
 
-    /** Returns whether copies must begin anew for settings that changed. A limit changes while they run. */
+    /** Returns whether copies must begin anew for settings that changed. The limit and the interval change while they run. */
     boolean beginsAnewAfter(MirrorInfo before) {
         return (settings == null) != (before.settings == null) || !unlimited().equals(before.unlimited());
     }
@@ -70,6 +76,7 @@ record MirrorInfo(
     private Map<String, String> unlimited() {
         Map<String, String> others = new HashMap<>(config);
         others.remove(MirrorSettings.FETCH_BYTES_PER_SECOND);
+        others.remove(MirrorSettings.FETCH_INTERVAL);
         return others;
     }
 

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.daemon.replication.CopySettings;
+import io.kmirrord.daemon.replication.FetchRounds;
 import io.kmirrord.daemon.replication.LimitedTopics;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceView;
@@ -27,6 +28,7 @@ final class MirrorRuntime implements AutoCloseable {
     private final SourceConnection connection;
     private final SourceAdmin admin;
     private final SourceWatcher watcher;
+    private final FetchRounds rounds;
     private final Set<String> topics = ConcurrentHashMap.newKeySet();
     private SourceView view = SourceView.NONE;
 
@@ -45,6 +47,7 @@ final class MirrorRuntime implements AutoCloseable {
         this.name = name;
         this.connection = connection;
         checks = Threads.pool("kmirrord-check-" + name, 1);
+        rounds = new FetchRounds(parts.pace().of(name).interval(), parts.bridge());
         String named = connection.profile().stateTopic();
         StateTopicConfig there = StateTopicConfig.of(connection.profile().kafkaClient())
                 .withStateTopic(named.isEmpty() ? parts.stateConfig().stateTopic() : named)
@@ -116,6 +119,7 @@ final class MirrorRuntime implements AutoCloseable {
                 parts.fetchOptions(),
                 parts.partitionMaxBytes(),
                 parts.pace().of(name),
+                rounds,
                 watcher::refresh,
                 watcher::answer,
                 watcher::awaySinceMs,

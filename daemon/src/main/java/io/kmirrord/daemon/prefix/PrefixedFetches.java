@@ -41,6 +41,11 @@ record PrefixedFetches(Renaming<TopicPartition> partitions) {
             }
 
             @Override
+            public void maxBytes(int bytes) {
+                session.maxBytes(bytes);
+            }
+
+            @Override
             public int connections() {
                 return session.connections();
             }

@@ -2,46 +2,76 @@
 package io.kmirrord.daemon.replication;
 
 import io.kmirrord.daemon.limits.FetchPace;
+import io.kmirrord.daemon.replication.FetchLane.Load;
+import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.FetchOptions;
-import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.WireClient;
+import io.kmirrord.protocol.WireException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches from one source broker, in two lanes with a session each, so that hot partitions never starve cold ones, and
- * a hot one that paused is not held up by a request that waits for cold ones:
+ * Fetches a shard's partitions from one source broker, in three lanes with a session each:
  * <ul>
- *   <li><em>catch-up</em>: where a partition begins and stays as long as data comes; requests wait 20 ms at most;
- *   <li><em>steady</em>: where it goes after {@code fetch.max.wait.ms} without records; requests wait that long. Moving it
- *       sooner would delay its records: on its return it waits for the catch-up lane's request in flight.
+ *   <li><em>catch-up</em>, for partitions that start or lag. Its requests wait 20 ms at most, so a partition can always join it;
+ *   <li><em>active</em>, for partitions that are up to date and had records recently;
+ *   <li><em>idle</em>, for the others, because the source visits every partition of a session for each request.
  * </ul>
- * Within a lane the source takes care of order: a partition that got data goes to the end of its session. Where limits hold a partition
- * back, it is in no lane until its turn.
+ * The last two are shared by all shards, fetch in {@linkplain FetchRounds rounds}, and their requests wait for
+ * {@code fetch.max.wait.ms}. A partition can join them only between two requests, and is fetched in another lane until then. Where limits
+ * hold a partition back, it is in no lane until its turn. Confined to the shard's queue.
  */
 public final class BrokerFetcher implements AutoCloseable {
     private static final int CATCH_UP_WAIT_MS = 20;
-    private static final int STEADY_MAX_BYTES = 1 << 20;
+    private static final Duration UNCHANGED_EVERY = Duration.ofSeconds(1);
 
-    private final Map<TopicIdPartition, FetchLane> where = new HashMap<>();
+    private final Map<TopicIdPartition, Place> places = new HashMap<>();
     /** Those that wait for their turn. */
     private final Map<TopicIdPartition, FetchTarget> held = new HashMap<>();
 
-    private final FetchLane catchUp;
-    private final FetchLane steady;
+    private final Membership catchUp;
+    private final Membership active;
+    private final Membership idle;
+    private final List<Membership> memberships;
     private final EventQueue queue;
     private final FetchPace.Mirror pace;
+    private final FetchRounds rounds;
     private final ReadAheads ahead;
-    private final Duration patience;
+    private final int maxWaitMs;
+    private final Runnable refresh;
     private final Runnable onInterruption;
     /** An interruption was reported, and the broker has not responded since. */
     private boolean interrupted;
 
     private boolean pumping;
+    private boolean closed;
+
+    /** A partition's lane, and the history that selects its next one. */
+    private static final class Place {
+        /** Null between two fetches. */
+        private @Nullable FetchTarget target;
+        /** Of the current or the last fetch. */
+        private Membership in;
+        /** The time of the last records that were not part of a catch-up. */
+        private @Nullable Long recordsNanos;
+        /** Its last records came at a throughput that needs the connections of all shards. */
+        private boolean bulk;
+
+        private Place(Membership in) {
+            this.in = in;
+        }
+    }
 
     /**
      * Makes a fetcher; nothing is connected before the first fetch.
@@ -55,35 +85,42 @@ public final class BrokerFetcher implements AutoCloseable {
             int brokerId,
             FetchOptions options,
             FetchPace.Mirror pace,
+            FetchRounds rounds,
             Runnable refresh,
             Runnable onInterruption) {
         this.onInterruption = onInterruption;
+        this.refresh = refresh;
         this.queue = queue;
         this.pace = pace;
-        patience = Duration.ofMillis(options.maxWaitMs());
-        FetchOptions short_ = new FetchOptions(
-                Math.min(CATCH_UP_WAIT_MS, options.maxWaitMs()), options.minBytes(), options.maxBytes());
-        FetchOptions long_ = new FetchOptions(
-                options.maxWaitMs(), options.minBytes(), Math.min(STEADY_MAX_BYTES, options.maxBytes()));
-        catchUp = new FetchLane(queue, () -> source.openSession(brokerId, short_), this, refresh);
-        steady = new FetchLane(queue, () -> source.openSession(brokerId, long_), this, refresh);
-        ahead = new ReadAheads(queue, () -> source.parallelFetches(brokerId), options.maxBytes(), pace, this::ordinary);
+        this.rounds = rounds;
+        maxWaitMs = options.maxWaitMs();
+        int maxBytes = options.maxBytes();
+        FetchOptions brief = new FetchOptions(Math.min(CATCH_UP_WAIT_MS, maxWaitMs), options.minBytes(), maxBytes);
+        FetchRounds.Lanes shared = rounds.lanes(
+                brokerId, () -> new FetchLane(() -> source.openSession(brokerId, options), maxBytes, rounds));
+        catchUp = new Membership(new FetchLane(() -> source.openSession(brokerId, brief), maxBytes, null));
+        active = new Membership(shared.active());
+        idle = new Membership(shared.idle());
+        memberships = List.of(catchUp, active, idle);
+        ahead = new ReadAheads(queue, () -> source.parallelFetches(brokerId), maxBytes, pace, this::ordinary);
+        memberships.forEach(each -> each.lane.join(each));
     }
 
     /** Wants data; replaces what was wanted of the partition before. */
     public void fetch(FetchTarget target) {
-        if (ahead.take(target)) {
-            leave(target.position().partition());
-        } else {
+        leave(target.position().partition());
+        if (!ahead.take(target)) {
             ordinary(target);
         }
     }
 
     private void leave(TopicIdPartition partition) {
         held.remove(partition);
-        FetchLane lane = where.remove(partition);
-        if (lane != null) {
-            lane.remove(partition);
+        Place place = places.get(partition);
+        if (place != null && place.target != null) {
+            place.target = null;
+            place.in.lane.remove(partition);
+            memberships.forEach(each -> each.joining.remove(place));
         }
     }
 
@@ -95,7 +132,6 @@ public final class BrokerFetcher implements AutoCloseable {
                 () -> queue.post(() -> turned(target)))) {
             send(target);
         } else {
-            leave(target.position().partition());
             held.put(target.position().partition(), target);
         }
     }
@@ -109,30 +145,53 @@ public final class BrokerFetcher implements AutoCloseable {
     }
 
     private void send(FetchTarget target) {
-        TopicIdPartition partition = target.position().partition();
-        held.remove(partition);
-        FetchLane lane = where.put(partition, catchUp);
-        if (lane != null && lane != catchUp) {
-            lane.remove(partition);
+        Place place = places.computeIfAbsent(target.position().partition(), first -> new Place(catchUp));
+        // After a silence, only a lane that has been connected before can notice a restart of the broker.
+        if (target.caughtUp() && !place.bulk && isResponding()) {
+            Membership home = homeOf(place);
+            if (home.admit(place, target)) {
+                return;
+            }
+            if (place.in == idle && home == active && idle.admit(place, target)) {
+                active.joining.add(place);
+                return;
+            }
         }
-        catchUp.put(target);
-        pumpSoon();
+        catchUp.admit(place, target);
+    }
+
+    private Membership homeOf(Place place) {
+        return isWithin(place.recordsNanos, rounds.idleAfter()) ? active : idle;
+    }
+
+    private boolean isResponding() {
+        return active.isResponding() || idle.isResponding() || catchUp.isResponding();
+    }
+
+    private static boolean isWithin(@Nullable Long nanos, Duration time) {
+        return nanos != null && System.nanoTime() - nanos < time.toNanos();
     }
 
     /** Wants no more of a partition; an answer under way is thrown away. Unknown ones are ignored. */
     public void stop(TopicIdPartition partition) {
         ahead.stop(partition);
         leave(partition);
+        places.remove(partition);
     }
 
     /** Partitions that are being fetched. */
     public int size() {
-        return where.size() + held.size() + ahead.waiting();
+        return (int) places.values().stream()
+                        .filter(place -> place.target != null)
+                        .count()
+                + held.size()
+                + ahead.waiting();
     }
 
     /** Pause between two calls of {@link FetchListener#unchanged} for a partition without new records. */
     Duration unchangedEvery() {
-        return steady.unchangedEvery();
+        return Collections.max(List.of(active.share.pause(UNCHANGED_EVERY), idle.share.pause(UNCHANGED_EVERY)))
+                .plusMillis(rounds.interval().millis());
     }
 
     /** Gives back memory of copies that stand still; to be called again and again. */
@@ -140,49 +199,10 @@ public final class BrokerFetcher implements AutoCloseable {
         ahead.expire();
     }
 
-    /** Called by a lane after a failed fetch. */
-    void interrupted() {
-        interrupted = true;
-        onInterruption.run();
-    }
-
-    /**
-     * Called by a lane with each response, before its listeners. A broker closes idle connections, so a new connection is no sign of
-     * a restart while the other lane keeps getting responses.
-     */
-    void responded(FetchLane lane, boolean reconnected) {
-        FetchLane other = lane == steady ? catchUp : steady;
-        if (reconnected && !interrupted && !other.answeredWithin(patience.multipliedBy(2))) {
-            onInterruption.run();
-        }
-        interrupted = false;
-    }
-
-    /** Called by a lane with each answer that has data, before {@link #answered}. */
-    void measured(FetchResult result) {
-        ahead.measured(result);
-    }
-
-    /** Called by a lane with the data for a partition, before its listener. */
-    void answered(FetchTarget target, FetchedPartition answer) {
-        ahead.answered(answer, target.allowance());
-    }
-
-    /** Called by a lane when a fetch has ended, before its listener, with the bytes that it brought. */
-    void done(FetchTarget target, int bytes) {
-        where.remove(target.position().partition());
+    /** Ends a fetch, before its listener is called. */
+    private void done(FetchTarget target, int bytes) {
+        leave(target.position().partition());
         pace.spent(bytes - target.countedBytes(), target.farBehind(), target.allowance());
-    }
-
-    /** Called by a lane when all listeners of an answer were called. */
-    void idle() {
-        if (steady.idle()) {
-            for (FetchTarget cold : catchUp.takeCold(patience)) {
-                where.put(cold.position().partition(), steady);
-                steady.put(cold);
-            }
-        }
-        pumpSoon();
     }
 
     /** Sends once for all that the events at hand want. */
@@ -191,18 +211,185 @@ public final class BrokerFetcher implements AutoCloseable {
             pumping = true;
             queue.post(() -> {
                 pumping = false;
-                catchUp.pump();
-                steady.pump();
+                memberships.forEach(each -> each.lane.pump());
             });
         }
     }
 
     @Override
     public void close() {
-        where.clear();
+        closed = true;
+        places.clear();
         held.clear();
         ahead.close();
-        catchUp.close();
-        steady.close();
+        memberships.forEach(each -> each.lane.leave(each));
+    }
+
+    /** This fetcher's part in a lane. */
+    private final class Membership implements FetchLane.Member {
+        private final FetchLane lane;
+        /** Partitions of other lanes that move here before the next request. */
+        private final Set<Place> joining = new LinkedHashSet<>();
+
+        private final CpuShare share = new CpuShare();
+        private long unchangedNanos = System.nanoTime();
+        /** Null if there was no response since the last interruption. */
+        private @Nullable Long respondedNanos;
+
+        private Membership(FetchLane lane) {
+            this.lane = lane;
+        }
+
+        /** Moves a partition here from any other lane, if this lane accepts it now. */
+        private boolean admit(Place place, FetchTarget target) {
+            if (!lane.offer(this, target)) {
+                return false;
+            }
+            leave(target.position().partition());
+            place.target = target;
+            place.in = this;
+            pumpSoon();
+            return true;
+        }
+
+        private void admitJoining() {
+            while (!joining.isEmpty()) {
+                Place place = joining.iterator().next();
+                if (!admit(place, Objects.requireNonNull(place.target))) {
+                    return;
+                }
+            }
+        }
+
+        private boolean isResponding() {
+            return isWithin(
+                    respondedNanos,
+                    Duration.ofMillis(
+                            Math.max(1_000, 2L * maxWaitMs) + rounds.interval().millis()));
+        }
+
+        @Override
+        public void responded(FetchLane.Response response) {
+            process(() -> distribute(response), () -> response.partitions().forEach(FetchedPartition::close));
+        }
+
+        @Override
+        public void failed(WireException cause, boolean ends) {
+            process(() -> fail(cause, ends), () -> {});
+        }
+
+        private void process(Runnable work, Runnable ifClosed) {
+            boolean posted = queue.post(() -> {
+                try {
+                    (closed ? ifClosed : work).run();
+                } finally {
+                    // Behind the events that the work posted: under a limit, they return its partitions to the lane.
+                    if (!queue.post(lane::processed)) {
+                        lane.processed();
+                    }
+                }
+            });
+            if (!posted) {
+                ifClosed.run();
+                lane.processed();
+            }
+        }
+
+        private void distribute(FetchLane.Response response) {
+            noteConnection(response.reconnected());
+            if (this == catchUp && response.load() != Load.EMPTY) {
+                ahead.measured(response.whole());
+            }
+            response.partitions().forEach(answer -> deliver(answer, response.load()));
+            // A throttled response confirms no end offset. Without confirmations, SourceEnds requests the end offsets.
+            if (!response.whole().throttled() && System.nanoTime() - unchangedNanos >= 0) {
+                share.run(this::reportUnchanged);
+                unchangedNanos =
+                        System.nanoTime() + share.pause(UNCHANGED_EVERY).toNanos();
+            }
+            if (this == catchUp && !response.whole().throttled()) {
+                for (FetchLane.Unchanged each : lane.unchanged(this)) {
+                    if (response.load() == Load.EMPTY
+                            || each.highWatermark() <= each.target().position().fetchOffset()) {
+                        sendHome(placeOf(each.target()));
+                    }
+                }
+            }
+            active.admitJoining();
+            idle.admitJoining();
+        }
+
+        /**
+         * Runs before the listeners get a response, so that the data of a new connection can still be discarded. A broker closes
+         * unused connections, so a new one for an unused lane is no sign of a restart while another lane gets responses.
+         */
+        private void noteConnection(boolean reconnected) {
+            if (reconnected && !interrupted && (isResponding() || !BrokerFetcher.this.isResponding())) {
+                interrupt();
+            }
+            interrupted = false;
+            respondedNanos = System.nanoTime();
+        }
+
+        private void interrupt() {
+            interrupted = true;
+            memberships.forEach(each -> each.respondedNanos = null);
+            onInterruption.run();
+        }
+
+        private Place placeOf(FetchTarget target) {
+            return Objects.requireNonNull(places.get(target.position().partition()));
+        }
+
+        private void deliver(FetchedPartition answer, Load load) {
+            FetchTarget target = lane.requested(answer.position());
+            if (target == null) {
+                answer.close();
+                return;
+            }
+            int bytes = answer.records().readableBytes();
+            if (bytes > 0 || answer.error() != Errors.NONE || answer.divergingEpoch() != null) {
+                done(target, bytes);
+            }
+            if (bytes > 0) {
+                Place place = placeOf(target);
+                place.bulk = this == catchUp ? load.isLarge() : load == Load.SATURATED;
+                if (target.caughtUp() || this != catchUp) {
+                    place.recordsNanos = System.nanoTime();
+                }
+                ahead.answered(answer, target.allowance());
+            }
+            target.listener().fetched(answer);
+        }
+
+        private void reportUnchanged() {
+            for (FetchLane.Unchanged each : lane.unchanged(this)) {
+                Place place = places.get(each.target().position().partition());
+                // A listener that was called before may have changed what is wanted.
+                if (place != null && each.target().equals(place.target) && each.highWatermark() >= 0) {
+                    if (this == active) {
+                        sendHome(place);
+                    }
+                    each.target().listener().unchanged(each.highWatermark(), each.logStart());
+                }
+            }
+        }
+
+        private void sendHome(Place place) {
+            Membership home = homeOf(place);
+            if (home != this) {
+                home.joining.add(place);
+            }
+        }
+
+        private void fail(WireException cause, boolean ends) {
+            refresh.run();
+            if (ends) {
+                List<FetchTarget> all = lane.targets(this);
+                all.forEach(target -> done(target, 0));
+                all.forEach(target -> target.listener().failed(cause));
+            }
+            interrupt();
+        }
     }
 }

@@ -38,6 +38,7 @@ final class ContentChecks {
      * @param outcome called on the queue: with the event itself, or with the problem of its data
      */
     void check(CopyEvent.Outcome event, FetchedPartition data, Consumer<CopyEvent> outcome) {
+        Runnable checked = settings.rounds().expectAppends();
         try {
             CompletableFuture<Void> unused = CompletableFuture.supplyAsync(
                             () -> BatchCheck.content(
@@ -51,9 +52,13 @@ final class ContentChecks {
                         if (!queue.post(() -> outcome.accept(next))) {
                             data.close();
                         }
+                        if (!queue.post(checked)) {
+                            checked.run();
+                        }
                     });
         } catch (RejectedExecutionException e) {
             // The mirror has ended.
+            checked.run();
             data.close();
         }
     }

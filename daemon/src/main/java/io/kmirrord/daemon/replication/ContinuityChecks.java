@@ -78,7 +78,7 @@ final class ContinuityChecks {
                 }
             }
         };
-        copies.fetch(runner, source, new FetchTarget(position, listener, false, runner.allowance()));
+        copies.fetch(runner, source, new FetchTarget(position, listener, false, false, runner.allowance()));
     }
 
     /** Returns whether a fetch has to wait for a proof, after which it is carried out. */

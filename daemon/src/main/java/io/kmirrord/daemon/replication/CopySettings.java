@@ -39,6 +39,7 @@ public record CopySettings(
         FetchOptions fetchOptions,
         int partitionMaxBytes,
         FetchPace.Mirror pace,
+        FetchRounds rounds,
         Runnable refresh,
         Supplier<CompletableFuture<Void>> answer,
         LongSupplier awaySinceMs,

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication;
 
-import io.kmirrord.daemon.shard.CpuShare;
-import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchSession;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.WireException;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,206 +23,279 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs one fetch session for a changing set of partitions. One request at a time. Confined to the shard's queue. */
-final class FetchLane implements AutoCloseable {
+/**
+ * Runs one fetch session for a changing set of partitions, which can belong to the fetchers of several shards, its members. The next
+ * request is sent when every member has processed the response, so a partition that continues immediately never leaves the session.
+ * Thread-safe; calls neither the session nor a member under its lock.
+ */
+final class FetchLane {
+    /** From this size on, the bytes of a response cost more than the wake-ups that waiting for a round would save. */
+    static final int LARGE_BYTES = 512 << 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(FetchLane.class);
     /** One broken connection is not reported as a failure; the session backs off before it connects again. */
     private static final int SILENT_FAILURES = 1;
 
-    private static final Duration UNCHANGED_EVERY = Duration.ofSeconds(1);
+    /** A request reserves its maximum size while the source holds it, so a long poll starts with this size. */
+    private static final int LONG_POLL_BYTES = 1 << 20;
 
-    private static final long SPACING_NANOS_PER_PARTITION = 20_000;
-    private static final long MOST_SPACING_NANOS = 10_000_000;
+    private static final int SATURATED_BYTES = 2 << 20;
 
-    /** A timer costs more than a shorter pause saves. */
-    private static final long LEAST_PAUSE_NANOS = 1_000_000;
-
-    private static final int SMALL_RESPONSE_BYTES = 64 << 10;
-
-    private final EventQueue queue;
     private final Supplier<FetchSession> opener;
-    private final BrokerFetcher owner;
-    private final Runnable refresh;
+    private final int maxBytes;
+    private final @Nullable FetchRounds rounds;
+    private final Set<Member> members = new HashSet<>();
     private final Map<TopicIdPartition, Wanted> wanted = new LinkedHashMap<>();
     /** To be named in the next request. */
     private final Set<TopicIdPartition> changed = new HashSet<>();
     /** To be forgotten with the next request. */
     private final Set<TopicIdPartition> removed = new HashSet<>();
-    /** Named in a request whose response had no records for them, with the {@link System#nanoTime} of that response; oldest first. */
-    private final Map<FetchTarget, Long> cold = new LinkedHashMap<>();
-
     /** Of all partitions in the session. */
     private final Map<TopicIdPartition, SourceLog> known = new HashMap<>();
 
     private @Nullable FetchSession session;
-    /** Named in the request under way. */
-    private List<FetchTarget> named = List.of();
+    private boolean inFlight;
+    /** The number of members that have not processed the last response. */
+    private int processing;
 
-    private boolean waiting;
-    private boolean pausing;
-    private long sentNanos;
+    private boolean awaitsRound;
+    private Runnable afterProcessing = () -> {};
     private boolean closed;
     private int failures;
     /** Of the session, at its last response; 0 before the first. */
     private int connections;
 
-    private @Nullable Long answeredNanos;
-    private final CpuShare share = new CpuShare();
-    private long unchangedNanos = System.nanoTime();
+    private Load load = Load.EMPTY;
+    private long expectedBytes;
+
+    /** A user of the lane. Called on any thread; must call {@link #processed} once for each call, and must not block. */
+    interface Member {
+        void responded(Response response);
+
+        /** Reports a failed request. If {@code ends}, the member must end its targets; otherwise the request is retried. */
+        void failed(WireException cause, boolean ends);
+    }
+
+    /** The amount of records in a response. */
+    enum Load {
+        EMPTY,
+        SMALL,
+        /** Large, or without some records that the source has. */
+        LARGE,
+        /** So large, directly after a large one, that one connection may be too slow. */
+        SATURATED;
+
+        boolean isLarge() {
+            return this == LARGE || this == SATURATED;
+        }
+    }
+
+    /**
+     * A member's part of a response.
+     *
+     * @param whole only to be measured
+     * @param partitions to be closed by the member
+     */
+    record Response(FetchResult whole, List<FetchedPartition> partitions, Load load, boolean reconnected) {}
+
+    /** A target for which the last response had no records. The offsets are -1 until the source has reported them. */
+    record Unchanged(FetchTarget target, long highWatermark, long logStart) {}
 
     /** Last answer of the session: it names a partition again only when one of these changes, or with data. */
     private static final class SourceLog {
-        /** -1 before an answer. */
         private long highWatermark = -1;
-
         private long start = -1;
     }
 
-    private record Wanted(FetchTarget target, SourceLog log) {}
+    private record Wanted(Member member, FetchTarget target, SourceLog log) {}
 
-    FetchLane(EventQueue queue, Supplier<FetchSession> opener, BrokerFetcher owner, Runnable refresh) {
-        this.queue = queue;
+    /**
+     * @param maxBytes that the opener's sessions allow
+     * @param rounds null for a catch-up lane, which never waits for one
+     */
+    FetchLane(Supplier<FetchSession> opener, int maxBytes, @Nullable FetchRounds rounds) {
         this.opener = opener;
-        this.owner = owner;
-        this.refresh = refresh;
+        this.maxBytes = maxBytes;
+        this.rounds = rounds;
     }
 
-    void put(FetchTarget target) {
-        TopicIdPartition partition = target.position().partition();
-        SourceLog log = known.computeIfAbsent(partition, unknown -> new SourceLog());
-        Wanted before = wanted.put(partition, new Wanted(target, log));
-        if (before != null) {
-            cold.remove(before.target());
+    synchronized void join(Member member) {
+        members.add(member);
+    }
+
+    /** Removes a member and its partitions. The last one closes the lane. */
+    void leave(Member member) {
+        synchronized (this) {
+            members.remove(member);
+            targets(member).forEach(target -> remove(target.position().partition()));
+            if (!members.isEmpty()) {
+                return;
+            }
+            closed = true;
         }
+        closeSession();
+    }
+
+    /** Adds or replaces a partition's target. Returns false if it would have to wait for a long poll that is in flight. */
+    synchronized boolean offer(Member member, FetchTarget target) {
+        if (closed || (inFlight && rounds != null)) {
+            return false;
+        }
+        TopicIdPartition partition = target.position().partition();
+        wanted.put(partition, new Wanted(member, target, known.computeIfAbsent(partition, unknown -> new SourceLog())));
         changed.add(partition);
         removed.remove(partition);
+        return true;
     }
 
-    void remove(TopicIdPartition partition) {
-        Wanted before = wanted.remove(partition);
-        if (before != null) {
-            cold.remove(before.target());
+    synchronized void remove(TopicIdPartition partition) {
+        if (wanted.remove(partition) != null) {
             changed.remove(partition);
             removed.add(partition);
         }
     }
 
-    boolean idle() {
-        return !waiting;
-    }
-
-    /** Returns whether the broker has responded in this lane within a time. */
-    boolean answeredWithin(Duration time) {
-        return answeredNanos != null && System.nanoTime() - answeredNanos < time.toNanos();
-    }
-
-    /** Removes and returns the partitions that have had no records for at least {@code patience}. */
-    List<FetchTarget> takeCold(Duration patience) {
-        long now = System.nanoTime();
-        List<FetchTarget> taken = cold.entrySet().stream()
-                .takeWhile(entry -> now - entry.getValue() >= patience.toNanos())
-                .map(Map.Entry::getKey)
-                .toList();
-        taken.forEach(target -> remove(target.position().partition()));
-        return taken;
-    }
-
-    /** Sends the next request, if there is something to ask and no answer is awaited. */
-    void pump() {
-        if (waiting || pausing || closed || wanted.isEmpty()) {
-            return;
-        }
-        waiting = true;
-        sentNanos = System.nanoTime();
-        named = changed.stream()
-                .map(wanted::get)
-                .filter(Objects::nonNull)
+    synchronized List<FetchTarget> targets(Member member) {
+        return wanted.values().stream()
+                .filter(each -> each.member() == member)
                 .map(Wanted::target)
                 .toList();
-        List<FetchPosition> positions =
-                named.stream().map(FetchTarget::position).toList();
-        List<TopicIdPartition> gone = List.copyOf(removed);
-        gone.forEach(known::remove);
-        changed.clear();
-        removed.clear();
-        CompletableFuture<FetchResult> unused = send(positions, gone).whenComplete((result, problem) -> {
-            if (!queue.post(() -> answered(result, problem)) && result != null) {
-                result.close();
+    }
+
+    /** Returns the target that the last request had at a position, or null if it has been removed or replaced since. */
+    synchronized @Nullable FetchTarget requested(FetchPosition position) {
+        Wanted now = wanted.get(position.partition());
+        return now == null
+                        || changed.contains(position.partition())
+                        || !now.target().position().equals(position)
+                ? null
+                : now.target();
+    }
+
+    /** Returns the targets of the last request that a member still has after it has processed its partitions of the response. */
+    synchronized List<Unchanged> unchanged(Member member) {
+        List<Unchanged> found = new ArrayList<>();
+        wanted.forEach((partition, each) -> {
+            if (each.member() == member && !changed.contains(partition)) {
+                found.add(new Unchanged(each.target(), each.log().highWatermark, each.log().start));
             }
+        });
+        return found;
+    }
+
+    /** Sends the next request if it is due. */
+    void pump() {
+        pump(false);
+    }
+
+    private void pump(boolean roundStarts) {
+        List<FetchPosition> positions;
+        List<TopicIdPartition> gone;
+        int bytes;
+        synchronized (this) {
+            awaitsRound &= !roundStarts;
+            if (inFlight || processing > 0 || awaitsRound || closed || wanted.isEmpty()) {
+                return;
+            }
+            inFlight = true;
+            positions = changed.stream()
+                    .map(wanted::get)
+                    .filter(Objects::nonNull)
+                    .map(each -> each.target().position())
+                    .toList();
+            gone = List.copyOf(removed);
+            gone.forEach(known::remove);
+            changed.clear();
+            removed.clear();
+            bytes = rounds == null ? maxBytes : (int) Math.min(maxBytes, Math.max(LONG_POLL_BYTES, expectedBytes));
+        }
+        // The responses of the other source brokers wait briefly for this one.
+        Runnable arrived = roundStarts ? expectAppends() : () -> {};
+        CompletableFuture<FetchResult> unused = send(positions, gone, bytes).whenComplete((result, problem) -> {
+            (result == null ? failed(problem) : answered(result)).forEach(Runnable::run);
+            arrived.run();
         });
     }
 
-    private CompletableFuture<FetchResult> send(List<FetchPosition> positions, List<TopicIdPartition> gone) {
+    private Runnable expectAppends() {
+        return rounds == null ? () -> {} : rounds.expectAppends();
+    }
+
+    private CompletableFuture<FetchResult> send(List<FetchPosition> positions, List<TopicIdPartition> gone, int bytes) {
         try {
-            if (session == null) {
-                session = opener.get();
-                connections = 0;
+            FetchSession open = Objects.requireNonNullElseGet(session(), opener);
+            if (!keep(open)) {
+                open.close();
+                return CompletableFuture.failedFuture(new IllegalStateException("the lane is closed"));
             }
-            return session.fetch(positions, gone);
+            open.maxBytes(bytes);
+            return open.fetch(positions, gone);
         } catch (RuntimeException e) {
             // A broker that left the cluster: nothing is known of it any more.
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private void answered(@Nullable FetchResult result, @Nullable Throwable problem) {
-        waiting = false;
-        if (result == null) {
-            failed(problem);
-            if (!closed) {
-                owner.interrupted();
+    private synchronized @Nullable FetchSession session() {
+        return session;
+    }
+
+    private synchronized boolean keep(FetchSession open) {
+        session = closed ? null : open;
+        return !closed;
+    }
+
+    private void closeSession() {
+        FetchSession open;
+        synchronized (this) {
+            open = session;
+            session = null;
+            connections = 0;
+            known.clear();
+        }
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    /** Returns the calls that hand the response over. */
+    private List<Runnable> answered(FetchResult result) {
+        FetchSession open = session();
+        int connected = open == null ? 0 : open.connections();
+        synchronized (this) {
+            if (closed) {
+                return List.of(result::close);
             }
-        } else if (closed) {
-            result.close();
-        } else {
             failures = 0;
-            noteConnection();
-            distribute(result);
-        }
-        named = List.of();
-        owner.idle();
-    }
-
-    /** Runs before the listeners get a response, so that the data of a new connection can still be discarded. */
-    private void noteConnection() {
-        int before = connections;
-        connections = Objects.requireNonNull(session).connections();
-        answeredNanos = System.nanoTime();
-        owner.responded(this, before > 0 && connections > before);
-    }
-
-    /**
-     * Returns the pause before the next request. The source visits every partition of a session for each request, so a trickle
-     * over many partitions is fetched in fewer requests. The time that the last request took
-     * counts towards the pause: a distant source has none.
-     */
-    static Duration pauseAfter(long responseBytes, int partitions, long requestNanos) {
-        long nanos = Math.min(MOST_SPACING_NANOS, partitions * SPACING_NANOS_PER_PARTITION) - requestNanos;
-        return responseBytes >= SMALL_RESPONSE_BYTES || nanos < LEAST_PAUSE_NANOS
-                ? Duration.ZERO
-                : Duration.ofNanos(nanos);
-    }
-
-    private void pause(Duration time) {
-        if (!time.isZero()) {
-            pausing = true;
-            queue.schedule(
-                    () -> {
-                        pausing = false;
-                        pump();
-                    },
-                    time);
+            boolean reconnected = connections > 0 && connected > connections;
+            connections = connected;
+            load = loadOf(result);
+            expectedBytes = load == Load.EMPTY ? 0 : Math.max(4L * result.sizeInBytes(), expectedBytes / 2);
+            startProcessing();
+            return divide(result, reconnected);
         }
     }
 
-    private void distribute(FetchResult result) {
-        long bytes = result.partitions().stream()
-                .mapToLong(answer -> answer.records().readableBytes())
-                .sum();
-        if (bytes > 0) {
-            owner.measured(result);
-            pause(pauseAfter(bytes, owner.size(), System.nanoTime() - sentNanos));
+    private Load loadOf(FetchResult result) {
+        long bytes = 0;
+        boolean withheld = false;
+        for (FetchedPartition answer : result.partitions()) {
+            bytes += answer.records().readableBytes();
+            withheld |= !answer.records().isReadable()
+                    && answer.highWatermark() > answer.position().fetchOffset();
         }
+        if (bytes == 0) {
+            return Load.EMPTY;
+        }
+        if (bytes >= Math.min(SATURATED_BYTES, maxBytes / 2) && load.isLarge()) {
+            return Load.SATURATED;
+        }
+        return bytes >= LARGE_BYTES || withheld ? Load.LARGE : Load.SMALL;
+    }
+
+    private List<Runnable> divide(FetchResult result, boolean reconnected) {
+        List<Runnable> calls = new ArrayList<>();
+        Map<Member, List<FetchedPartition>> parts = new HashMap<>();
         for (FetchedPartition answer : result.partitions()) {
             TopicIdPartition partition = answer.position().partition();
             SourceLog log = known.get(partition);
@@ -233,97 +304,59 @@ final class FetchLane implements AutoCloseable {
                 log.start = answer.logStartOffset();
             }
             Wanted now = wanted.get(partition);
-            if (now == null
-                    || changed.contains(partition)
-                    || !now.target().position().equals(answer.position())) {
-                answer.close();
-                continue;
-            }
-            FetchTarget target = now.target();
-            if (ends(answer)) {
-                remove(partition);
-                owner.done(target, answer.records().readableBytes());
-            }
-            if (answer.records().isReadable()) {
-                owner.answered(target, answer);
-            }
-            target.listener().fetched(answer);
-        }
-        for (FetchTarget target : named) {
-            if (isAnswered(target)) {
-                cold.putIfAbsent(target, System.nanoTime());
+            if (now == null) {
+                calls.add(answer::close);
+            } else {
+                parts.computeIfAbsent(now.member(), first -> new ArrayList<>()).add(answer);
             }
         }
-        // A throttled response confirms no end offset. Without confirmations, SourceEnds requests the end offsets.
-        if (!result.throttled() && System.nanoTime() - unchangedNanos >= 0) {
-            share.run(this::reportUnchanged);
-            unchangedNanos = System.nanoTime() + unchangedEvery().toNanos();
+        for (Member member : members) {
+            Response response = new Response(result, parts.getOrDefault(member, List.of()), load, reconnected);
+            calls.add(() -> member.responded(response));
         }
+        return calls;
     }
 
-    /** Pause between two calls of {@link FetchListener#unchanged} for a partition. */
-    Duration unchangedEvery() {
-        return share.pause(UNCHANGED_EVERY);
-    }
-
-    /** Returns whether a target is still wanted after an answer that had nothing new for it. */
-    private boolean isAnswered(FetchTarget target) {
-        TopicIdPartition partition = target.position().partition();
-        Wanted now = wanted.get(partition);
-        return now != null && target.equals(now.target()) && !changed.contains(partition);
-    }
-
-    private void reportUnchanged() {
-        for (Wanted each : List.copyOf(wanted.values())) {
-            SourceLog log = each.log();
-            // A listener that was called before may have changed what is wanted.
-            boolean still = (changed.isEmpty() && removed.isEmpty()) || isAnswered(each.target());
-            if (log.highWatermark >= 0 && still) {
-                each.target().listener().unchanged(log.highWatermark, log.start);
-            }
-        }
-    }
-
-    private static boolean ends(FetchedPartition answer) {
-        return answer.error() != Errors.NONE
-                || answer.divergingEpoch() != null
-                || answer.records().isReadable();
-    }
-
-    private void failed(@Nullable Throwable problem) {
+    /** Returns the calls that report the failure. */
+    private synchronized List<Runnable> failed(@Nullable Throwable problem) {
         if (closed) {
-            return;
+            return List.of();
         }
-        failures++;
         WireException cause = problem instanceof WireException wire
                 ? wire
                 : new WireException(ErrorCategory.RETRY, String.valueOf(problem), problem);
-        refresh.run();
+        LOG.debug("fetch failed: {}", cause.getMessage());
         // The session keeps its partitions, but a request that never left may not have reached it.
         changed.addAll(wanted.keySet());
-        if (failures <= SILENT_FAILURES) {
-            LOG.debug("fetch failed, tries again: {}", cause.getMessage());
-            return;
+        load = Load.EMPTY;
+        startProcessing();
+        boolean ends = ++failures > SILENT_FAILURES;
+        List<Runnable> calls = new ArrayList<>();
+        if (ends) {
+            calls.add(this::closeSession);
         }
-        if (session != null) {
-            session.close();
-            session = null;
-            known.clear();
-        }
-        List<FetchTarget> all = wanted.values().stream().map(Wanted::target).toList();
-        for (FetchTarget target : all) {
-            remove(target.position().partition());
-            owner.done(target, 0);
-        }
-        all.forEach(target -> target.listener().failed(cause));
+        members.forEach(member -> calls.add(() -> member.failed(cause, ends)));
+        return calls;
     }
 
-    @Override
-    public void close() {
-        closed = true;
-        wanted.clear();
-        if (session != null) {
-            session.close();
+    private void startProcessing() {
+        inFlight = false;
+        processing = members.size();
+        afterProcessing = expectAppends();
+    }
+
+    /** A member has processed a response or a failure. */
+    void processed() {
+        Runnable after;
+        synchronized (this) {
+            if (--processing > 0) {
+                return;
+            }
+            after = afterProcessing;
+            awaitsRound =
+                    load == Load.SMALL && rounds != null && rounds.interval().atNextRound(() -> pump(true));
         }
+        after.run();
+        pump();
     }
 }

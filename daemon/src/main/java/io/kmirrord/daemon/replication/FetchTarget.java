@@ -10,9 +10,11 @@ import io.kmirrord.protocol.FetchPosition;
  * @param position as sent to the source
  * @param listener called on the shard's queue
  * @param farBehind whether the copy has more to get than one fetch brings
+ * @param caughtUp whether it has all that the source reported, so that it may wait for a round
  * @param allowance of the partition
  */
-public record FetchTarget(FetchPosition position, FetchListener listener, boolean farBehind, Allowance allowance) {
+public record FetchTarget(
+        FetchPosition position, FetchListener listener, boolean farBehind, boolean caughtUp, Allowance allowance) {
     /** Returns what is counted against limits from its turn on: the next data for a copy that is nearly up to date may be far away. */
     int countedBytes() {
         return farBehind ? position.maxBytes() : 0;

@@ -243,6 +243,13 @@ public final class MirrorCopies implements AutoCloseable {
             List<BatchHeader> headers = RecordBatches.headers(data.records());
             runner.last(headers.get(headers.size() - 1));
         }
+        boolean urgent = bytes >= FetchLane.LARGE_BYTES || runner.bytesBehind() > 0;
+        settings.rounds().append(() -> write(runner, fetched, bytes), urgent);
+    }
+
+    /** Runs on any thread. */
+    private void write(CopyRunner runner, ContinuityChecks.Data fetched, int bytes) {
+        FetchedPartition data = fetched.fetched();
         long begun = System.nanoTime();
         bridge.append(
                 runner.target(),
@@ -272,6 +279,8 @@ public final class MirrorCopies implements AutoCloseable {
             stopFetch(runner);
         } else if (effect instanceof CopyEffect.Begin begin) {
             runner.last(null);
+            // BEGIN must see the appends of the previous attempt.
+            settings.rounds().flush();
             bridge.begin(runner.target(), begin, sink);
         } else if (effect instanceof CopyEffect.SetLogStart set) {
             bridge.setLogStart(runner.target(), set, sink);
@@ -368,7 +377,10 @@ public final class MirrorCopies implements AutoCloseable {
                 fetch.lastEpoch(),
                 fetchBytes(behind, runner.allowance()));
         FetchListener listener = new Listener(runner, fetch.attempt(), settings.meter(), checks);
-        fetch(runner, fetch.from(), new FetchTarget(position, listener, isFarBehind(behind), runner.allowance()));
+        fetch(
+                runner,
+                fetch.from(),
+                new FetchTarget(position, listener, isFarBehind(behind), behind == 0, runner.allowance()));
     }
 
     /** Returns how much a fetch may bring: under a limit so little that no partition takes the turns of others for long. */
@@ -389,6 +401,7 @@ public final class MirrorCopies implements AutoCloseable {
                         id,
                         settings.fetchOptions(),
                         settings.pace(),
+                        settings.rounds(),
                         settings.refresh(),
                         () -> interrupted(id)));
         Fetching now = new Fetching(fetcher, target.position().partition());
@@ -420,6 +433,7 @@ public final class MirrorCopies implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        settings.rounds().flush();
         fetchers.values().forEach(BrokerFetcher::close);
         fetchers.clear();
         fetching.clear();

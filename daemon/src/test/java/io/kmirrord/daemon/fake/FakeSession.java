@@ -29,11 +29,19 @@ final class FakeSession implements FetchSession {
 
     private @Nullable CompletableFuture<FetchResult> waiting;
 
+    private int maxBytes;
     private int connections;
     private int restarts = -1;
 
     FakeSession(FakeSource source) {
         this.source = source;
+    }
+
+    @Override
+    public void maxBytes(int bytes) {
+        synchronized (source) {
+            maxBytes = bytes;
+        }
     }
 
     @Override
@@ -54,6 +62,10 @@ final class FakeSession implements FetchSession {
                 restarts = source.restarts;
                 connections++;
             }
+            int added = (int) changed.stream()
+                    .filter(position -> !positions.containsKey(position.partition()))
+                    .count();
+            source.fetches.add(new FakeSource.Fetch(added, removed.size(), maxBytes));
             removed.forEach(positions::remove);
             removed.forEach(ends::remove);
             changed.forEach(position -> {

@@ -39,6 +39,7 @@ public final class FakeSource implements WireClient {
     final Map<TopicPartition, Long> starts = new HashMap<>();
     final Map<TopicPartition, Long> denied = new HashMap<>();
     final List<FakeSession> sessions = new ArrayList<>();
+    final List<Fetch> fetches = new ArrayList<>();
     /** Slices handed out and not closed. */
     final AtomicInteger open = new AtomicInteger();
 
@@ -61,6 +62,16 @@ public final class FakeSource implements WireClient {
     private @Nullable WireException refusal;
     private @Nullable CompletableFuture<ClusterMetadata> held;
     private ClusterMetadata metadata = new ClusterMetadata("source", Map.of(), List.of());
+
+    /** A fetch request, with the numbers of partitions that it added to its session and removed from it. */
+    public record Fetch(int added, int removed, int maxBytes) {}
+
+    /** Returns the fetch requests since the last call. */
+    public synchronized List<Fetch> takeFetches() {
+        List<Fetch> taken = List.copyOf(fetches);
+        fetches.clear();
+        return taken;
+    }
 
     public synchronized void append(TopicPartition partition, FakeBatch batch) {
         logs.computeIfAbsent(partition, key -> new ArrayList<>()).add(batch);

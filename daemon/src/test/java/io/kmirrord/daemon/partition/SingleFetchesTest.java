@@ -52,6 +52,11 @@ final class SingleFetchesTest {
         }
 
         @Override
+        public void maxBytes(int bytes) {
+            throw new AssertionError("single fetches keep their size");
+        }
+
+        @Override
         public int connections() {
             return 1;
         }

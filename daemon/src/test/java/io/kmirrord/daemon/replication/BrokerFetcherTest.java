@@ -4,6 +4,7 @@ package io.kmirrord.daemon.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.FakeBatch;
+import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.daemon.fake.FakeSource;
 import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.limits.FetchPace;
@@ -26,8 +27,6 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lanes and failures of the fetches from one broker. */
 final class BrokerFetcherTest {
@@ -48,6 +47,7 @@ final class BrokerFetcherTest {
                 1,
                 new FetchOptions(maxWaitMs, 1, 1 << 20),
                 pace.of("m"),
+                new FetchRounds(pace.of("m").interval(), new FakeBridge()),
                 refreshes::incrementAndGet,
                 interruptions::incrementAndGet);
     }
@@ -81,6 +81,7 @@ final class BrokerFetcherTest {
             fetcher.fetch(new FetchTarget(
                     new FetchPosition(partition, next.get(), 3, -1, maxBytes.applyAsInt(next.get())),
                     this,
+                    false,
                     false,
                     new Allowance()));
         }
@@ -127,52 +128,6 @@ final class BrokerFetcherTest {
         long before = hot.next.get();
         await(() -> hot.next.get() > before);
         assertThat(source.openSlices()).isBetween(0, 2);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "many partitions, 500, 300, 2, 4",
-        "at most 10 ms, 500, 50000, 2, 8",
-        "few partitions, 500, 40, 0, 0",
-        "a distant source, 500, 50000, 10, 0",
-        "a catch-up, 65536, 50000, 0, 0"
-    })
-    void onlyATrickleOverManyPartitionsPauses(String load, long bytes, int partitions, long requestMs, long pauseMs) {
-        assertThat(FetchLane.pauseAfter(
-                        bytes, partitions, Duration.ofMillis(requestMs).toNanos()))
-                .as(load)
-                .isEqualTo(Duration.ofMillis(pauseMs));
-    }
-
-    @Test
-    void aLaneContinuesAfterItsPause() {
-        fetcher = fetcher(Integer.MAX_VALUE);
-        Reader hot = new Reader(HOT, true);
-        hot.write();
-        // In one task: the fake source never ends the wait of a request that has only idle partitions.
-        queue.post(() -> {
-            for (int index = 1; index <= 500; index++) {
-                new Reader(new TopicIdPartition(HOT.topicId(), index, HOT.topic()), false).fetch();
-            }
-            hot.fetch();
-        });
-
-        await(() -> hot.next.get() > 100);
-    }
-
-    @Test
-    void partitionsThatReceiveRecordsInTurnStayInOneLane() {
-        fetcher = fetcher(Integer.MAX_VALUE);
-        Reader first = new Reader(HOT, false);
-        Reader second = new Reader(COLD, false);
-        queue.post(() -> {
-            first.fetch();
-            second.fetch();
-        });
-        for (int round = 0; round < 10; round++) {
-            writeAndAwait(round % 2 == 0 ? first : second);
-            await(() -> source.fetched().equals(Set.of(Set.of(HOT, COLD))));
-        }
     }
 
     @Test

@@ -76,6 +76,7 @@ abstract class CopyFixture {
                     new FetchOptions(500, 1, 1 << 20),
                     300,
                     pace.of("m"),
+                    new FetchRounds(pace.of("m").interval(), bridge),
                     refreshes::incrementAndGet,
                     this::answer,
                     () -> -1,

@@ -37,7 +37,7 @@ final class NettyFetchSession implements FetchSession {
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
     private final int brokerId;
-    private final FetchOptions options;
+    private volatile FetchOptions options;
     private final Link link;
     private final ByteBudget budget;
     private final Duration timeout;
@@ -91,6 +91,12 @@ final class NettyFetchSession implements FetchSession {
             fail(new WireException(ErrorCategory.FATAL, "the network threads have stopped", e));
         }
         return result;
+    }
+
+    @Override
+    public void maxBytes(int bytes) {
+        FetchOptions before = options;
+        options = new FetchOptions(before.maxWaitMs(), before.minBytes(), bytes);
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.view;
 
+import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Map;
  * 0.4.0, which also reset the edition when they rewrite a definition. Pure.
  */
 public final class Editions {
-    private static final int CURRENT = 1;
+    private static final int CURRENT = 2;
 
     private Editions() {}
 
@@ -26,6 +27,13 @@ public final class Editions {
     /** Returns whether new topics get the source's replication factor if the destination's default is lower. */
     public static boolean followsReplicationFactor(RecordValue.Mirror mirror) {
         return mirror.edition() > 0 && !mirror.config().containsKey("replication.factor");
+    }
+
+    /** Returns the interval between rounds of fetches, in milliseconds. Mirrors from before 0.5.0 have none until it is set. */
+    public static long fetchIntervalMs(RecordValue.Mirror mirror, MirrorSettings settings) {
+        return mirror.edition() > 1 || mirror.config().containsKey(MirrorSettings.FETCH_INTERVAL)
+                ? settings.fetchIntervalMs()
+                : 0;
     }
 
     /** Returns whether no pattern selects a topic, because it belongs to a tool of the source cluster and is not named. */
