@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -69,6 +70,20 @@ final class EngineTest {
         it.deleted(3);
         it.await(() -> it.forgotten.contains("m"));
         assertThat(it.actor()).isNull();
+    }
+
+    @Test
+    void theIntervalChangesWithoutARestartAndASwitchoverSuspendsIt() {
+        it.mirror(1, USABLE);
+        it.await(() -> it.clients.size() == 1);
+        Map<String, String> inRounds = new HashMap<>(USABLE);
+        inRounds.put("fetch.interval.ms", "250");
+        it.mirror(2, inRounds);
+        it.await(() -> it.pace.of("m").interval().millis() == 250);
+        it.topic.put(
+                new RecordKey.Request("m", "check"), new DaemonRequest.SwitchoverCheck(List.of(), false, false, -1, 0));
+        it.await(() -> it.pace.of("m").interval().millis() == 0);
+        assertThat(it.clients).hasSize(1);
     }
 
     @Test
