@@ -3,6 +3,7 @@ package io.kmirrord.it.bridge.hooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.it.fixture.RenamedFetcherMethod;
 import io.kmirrord.it.fixture.ToolRun;
 import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaVersion;
@@ -47,11 +48,22 @@ final class OfflineCheckIT {
         assertThat(run.out())
                 .contains("broker:  " + version)
                 .contains("linked:  yes")
-                .doesNotContain("untested");
+                .doesNotContain("untested", "optional hook");
         assertThat(run.out().contains("warning: KAFKA-20979"))
                 .as("releases that lose records")
                 .isEqualTo(!version.equals("4.4.0"));
         assertThat(run.err()).isEmpty();
+    }
+
+    @Test
+    void aMissingOptionalHookIsOnlyAWarning() throws Exception {
+        copyJars("4.4.0");
+        RenamedFetcherMethod.write(libs);
+        ToolRun run = check("check", libs.toString());
+        assertThat(run.exitCode()).as(run.toString()).isZero();
+        assertThat(run.out())
+                .containsOnlyOnce("warning: an optional hook is unavailable")
+                .contains("getFetcherId", "linked:  yes");
     }
 
     @Test

@@ -70,17 +70,69 @@ final class RecoveryPointsIT {
         assertThat(returned.get(0).leaderState().logEndOffset()).isEqualTo(4);
     }
 
+    /** On the oldest supported Kafka, because IsolationIT runs the followers' hooks on the newest. */
+    @Test
+    void aFollowerWritesOneCheckpointTooAndRecoversAfterACrash() throws Exception {
+        BridgeCluster bridges = BridgeCluster.start(
+                CLUSTERS,
+                "followers",
+                KafkaCluster.builder()
+                        .version("4.1.2")
+                        .brokers(3)
+                        .property("log.initial.task.delay.ms", "3600000")
+                        .property("auto.leader.rebalance.enable", "false"));
+        KafkaNode follower = bridges.kafka().node(3);
+        Path checkpoint = follower.logDirs().get(0).resolve("recovery-point-offset-checkpoint");
+        List<MirrorTopic> topics = new ArrayList<>();
+        for (int index = 0; index < 4; index++) {
+            topics.add(filled(bridges, "followed-" + index, Map.of("flush.messages", "1")));
+        }
+        follower.restart();
+        for (MirrorTopic topic : topics) {
+            topic.awaitInSync(3);
+            assertThat(topic.awaitLeader()).isNotEqualTo(follower.id());
+            assertThat(recoveryPoint(checkpoint, topic.name())).isEqualTo(8);
+        }
+
+        int writes = 0;
+        for (MirrorTopic topic : topics) {
+            writes += truncateAndCountWrites(topic, checkpoint);
+        }
+        assertThat(writes).isEqualTo(1);
+        assertThat(Files.readAllLines(follower.logFile()))
+                .anyMatch(line -> line.contains("fetcherId=-1] Truncating partition followed-0-0"));
+
+        MirrorTopic flushed = topics.get(0);
+        flushed.begin();
+        flushed.append(4, Batches.plain(4, 4, 3, "z"));
+        flushed.awaitHighWatermark(8);
+        assertThat(truncateAndCountWrites(flushed, checkpoint))
+                .as("a flush raised its recovery point again")
+                .isEqualTo(1);
+
+        follower.kill();
+        for (MirrorTopic topic : topics) {
+            topic.begin();
+            topic.append(4, Batches.plain(4, 6, 9, "after"));
+        }
+        follower.start();
+        topics.forEach(MirrorTopic::assertReplicasEqual);
+    }
+
     private static MirrorTopic filled(BridgeCluster bridges, String name, Map<String, String> configs)
             throws BridgeException {
-        MirrorTopic topic = MirrorTopic.create(bridges, name, 1, configs);
+        MirrorTopic topic =
+                MirrorTopic.create(bridges, name, bridges.kafka().brokers().size(), configs);
         topic.begin();
         topic.append(0, Batches.plain(0, 4, 1, "x"), Batches.plain(4, 4, 2, "y"));
+        topic.awaitHighWatermark(8);
         return topic;
     }
 
     private static int truncateAndCountWrites(MirrorTopic topic, Path checkpoint) throws BridgeException, IOException {
         Files.setLastModifiedTime(checkpoint, UNWRITTEN);
         assertThat(topic.truncate(4, 9).logEndOffset()).isEqualTo(4);
+        topic.awaitBarrier();
         assertThat(recoveryPoint(checkpoint, topic.name())).as(topic.name()).isLessThanOrEqualTo(4);
         return Files.getLastModifiedTime(checkpoint).equals(UNWRITTEN) ? 0 : 1;
     }
