@@ -97,9 +97,10 @@ final class FailoverRequest {
         if (present == null) {
             return Optional.empty();
         }
-        failover = present;
         // Planning takes time, in which a plain failover may have stopped the topics.
-        Failover.Progress progress = present.advance(supervisor.scope().orElse(scope), request.offsetGap());
+        Scope current = failover == null ? supervisor.scope().orElse(scope) : scope;
+        failover = present;
+        Failover.Progress progress = present.advance(current, request.offsetGap());
         if (progress instanceof Failover.Waiting waiting) {
             return Optional.of(waiting.reason());
         }
