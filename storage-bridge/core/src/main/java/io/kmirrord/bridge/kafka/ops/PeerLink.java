@@ -7,8 +7,11 @@ import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.bridge.wire.BridgeException;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import kafka.server.BlockingSend;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
@@ -24,29 +27,60 @@ import org.slf4j.LoggerFactory;
 final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger("io.kmirrord.bridge.replicas");
 
-    private final BrokerNode node;
+    private final Connector connector;
+    private final LongSupplier nanos;
     private final ExecutorService thread = ControllerThreads.pool("peer", 1);
 
     /** Confined to {@link #thread}. */
     private @Nullable BlockingSend channel;
 
+    /** When the request in flight was sent; null without one. */
+    private volatile @Nullable Long sentNanos;
+
+    interface Connector {
+        BlockingSend open(Node broker) throws BridgeException;
+    }
+
     PeerLink(BrokerNode node) {
-        this.node = node;
+        this(
+                broker -> node.line().brokerChannel(node.replicaManager().config(), node.sharedServer(), broker),
+                System::nanoTime);
+    }
+
+    PeerLink(Connector connector, LongSupplier nanos) {
+        this.connector = connector;
+        this.nanos = nanos;
     }
 
     /** Returns the results in the order of the queries; an empty list if that broker has no bridge that serves them. */
     Future<List<Obstacle>> send(Node broker, List<TruncationQuery> queries) {
+        Long sent = sentNanos;
+        long silentSeconds = sent == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(nanos.getAsLong() - sent);
+        if (silentSeconds >= TruncationChecks.TIMEOUT_SECONDS) {
+            // Only a few truncations run at a time, and each would wait for the same frozen broker.
+            return CompletableFuture.failedFuture(new IOException("no response within " + silentSeconds + " s"));
+        }
         return thread.submit(() -> {
-            if (channel == null) {
-                return exchange(broker, queries);
-            }
+            sentNanos = nanos.getAsLong();
             try {
-                return exchange(broker, queries);
-            } catch (IOException e) {
-                LOG.debug("reconnecting to broker {}, which may have closed the idle connection", broker.id(), e);
-                return exchange(broker, queries);
+                return exchangeOrReconnect(broker, queries);
+            } finally {
+                sentNanos = null;
             }
         });
+    }
+
+    private List<Obstacle> exchangeOrReconnect(Node broker, List<TruncationQuery> queries)
+            throws BridgeException, IOException {
+        if (channel == null) {
+            return exchange(broker, queries);
+        }
+        try {
+            return exchange(broker, queries);
+        } catch (IOException e) {
+            LOG.debug("reconnecting to broker {}, which may have closed the idle connection", broker.id(), e);
+            return exchange(broker, queries);
+        }
     }
 
     private List<Obstacle> exchange(Node broker, List<TruncationQuery> queries) throws BridgeException, IOException {
@@ -57,9 +91,7 @@ final class PeerLink {
                             .setResourceType(ConfigResource.Type.TOPIC.id())
                             .setResourceName(query.toName()));
         }
-        BlockingSend open = channel != null
-                ? channel
-                : node.line().brokerChannel(node.replicaManager().config(), node.sharedServer(), broker);
+        BlockingSend open = channel != null ? channel : connector.open(broker);
         channel = null;
         try {
             DescribeConfigsResponse response =

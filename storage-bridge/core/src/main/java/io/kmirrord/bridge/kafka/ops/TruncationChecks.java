@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TruncationChecks implements TruncationQueries.Service {
     /** For each of the two rounds; together below the 30 s that clients of the bridge wait. */
-    private static final long TIMEOUT_SECONDS = 10;
+    static final long TIMEOUT_SECONDS = 10;
 
     private final BrokerNode node;
     private final Supplier<MetadataImage> metadata;
