@@ -42,6 +42,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The bridge's part of a consistent failover, on three brokers with active log cleaners. */
 @Tag("storage")
@@ -122,13 +124,18 @@ final class CleanerLimitIT {
         assertThat(readCommitted(topic)).containsExactly("b2", "c3", "a4");
     }
 
-    @Test
-    void aTransactionThatTheCleanerReachedIsNotReopened() throws Exception {
-        MirrorTopic topic = MirrorTopic.create(bridges, "reached", 3, COMPACTED);
+    /** A stop has its own check, which queries no other replica. */
+    @ParameterizedTest
+    @EnumSource(names = {"MIRRORING", "STOPPING"})
+    void aTransactionThatTheCleanerReachedIsNotReopened(Phase phase) throws Exception {
+        MirrorTopic topic = MirrorTopic.create(bridges, "reached-" + phase, 3, COMPACTED);
         limit(topic, Map.of(0, 5L));
         appendHistory(topic);
         awaitCheckpoints(topic, 5);
 
+        topic.phase(phase, -1);
+        assertThat(bridges.refusal(topic.awaitLeader(), topic.truncateRequest(4, 9)))
+                .hasMessageContaining("has reached offset 5");
         BridgeException reopened = bridges.refusal(topic.awaitLeader(), topic.truncateRequest(6, 9));
         assertThat(reopened.code()).isEqualTo(ErrorCode.CUT_NOT_ALLOWED);
         assertThat(reopened).hasMessageContaining("marker at offset 6");

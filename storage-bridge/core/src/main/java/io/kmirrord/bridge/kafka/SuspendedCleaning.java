@@ -26,7 +26,8 @@ public final class SuspendedCleaning {
         pending.put(partition, new Truncation(offset, epoch, System.nanoTime() + EXPIRY_NANOS));
     }
 
-    boolean applies(UnifiedLog log) {
+    /** Returns whether the compaction of a log is suspended. */
+    public boolean applies(UnifiedLog log) {
         Truncation truncation = pending.get(log.topicPartition());
         return truncation != null
                 && log.logEndOffset() > truncation.offset()

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches the log cleaner's checkpoints for DESCRIBE until their file changes. Kafka parses those of all logs for each lookup, under
- * the cleaner's lock, and a failover describes each partition several times. A truncation does not rely on this cache. Thread-safe.
+ * Caches the log cleaner's checkpoints until their file changes. Kafka parses those of all logs for each lookup, under
+ * the cleaner's lock, and a failover describes each partition several times. Thread-safe.
  */
 final class CleanerCheckpoints {
     private static final Logger LOG = LoggerFactory.getLogger(CleanerCheckpoints.class);

@@ -7,6 +7,7 @@ import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import java.io.File;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,13 +32,29 @@ final class CleanerGuard {
     private static final Logger LOG = LoggerFactory.getLogger(CleanerGuard.class);
     private static final int SCAN_BYTES = 1 << 20;
     private final BrokerNode node;
+    private final CleanerCheckpoints cached = new CleanerCheckpoints(this::readCheckpoints, InstantSource.system());
 
     CleanerGuard(BrokerNode node) {
         this.node = node;
     }
 
-    /** Returns how far the cleaner passed each log of this broker. Reads a file per log dir. */
-    Map<TopicPartition, Long> checkpoints() throws BridgeException {
+    /** Returns the cached checkpoints of the logs in a directory. No lock of the broker may be held. */
+    Map<TopicPartition, Long> checkpoints(String logDir) throws BridgeException {
+        return cached.of(logDir);
+    }
+
+    /** Returns how far the cleaner has passed a log, or -1. The truncation of a compacted log does not rely on the cache. */
+    long checkpoint(UnifiedLog log, boolean truncating) throws BridgeException {
+        return (truncating && log.config().compact ? readCheckpoints() : checkpoints(log.parentDir()))
+                .getOrDefault(log.topicPartition(), -1L);
+    }
+
+    /** Returns whether no cleaning round of a log can start, so that the result of its {@link ReplicaCheck} still holds. */
+    boolean isSuspended(Replica replica) {
+        return node.suspendedCleaning().applies(replica.log());
+    }
+
+    private Map<TopicPartition, Long> readCheckpoints() throws BridgeException {
         LogCleaner cleaner = node.line().partition().cleaner(node.replicaManager());
         return cleaner == null ? Map.of() : cleaner.cleanerManager().allCleanerCheckpoints();
     }
@@ -49,10 +66,10 @@ final class CleanerGuard {
     Pause pause(Replica replica) throws BridgeException {
         LogCleaner cleaner = node.line().partition().cleaner(node.replicaManager());
         if (cleaner == null || !replica.log().config().compact) {
-            return new Pause(replica.name(), null, checkpoints());
+            return new Pause(replica.name(), null);
         }
         cleaner.abortAndPauseCleaning(replica.name());
-        return new Pause(replica.name(), cleaner, checkpoints());
+        return new Pause(replica.name(), cleaner);
     }
 
     /** Returns whether a cleaning round of a log is in progress. Its result is not in the checkpoints yet. */
@@ -78,20 +95,20 @@ final class CleanerGuard {
     }
 
     /** The time in which the cleaner is kept off. */
-    static final class Pause implements AutoCloseable {
+    final class Pause implements AutoCloseable {
         private final TopicPartition name;
         private final @Nullable LogCleaner cleaner;
-        private final Map<TopicPartition, Long> checkpoints;
 
-        Pause(TopicPartition name, @Nullable LogCleaner cleaner, Map<TopicPartition, Long> checkpoints) {
+        Pause(TopicPartition name, @Nullable LogCleaner cleaner) {
             this.name = name;
             this.cleaner = cleaner;
-            this.checkpoints = checkpoints;
         }
 
-        void checkAllows(long offset) throws BridgeException {
-            Long passed = checkpoints.get(name);
-            if (passed != null && passed > offset) {
+        /** Rejects a cut that removes what the cleaner may have acted on. Reads the log, so no lock of the broker may be held. */
+        void check(Replica replica, long offset) throws BridgeException {
+            UnifiedLog log = replica.log();
+            long passed = checkpoint(log, true);
+            if (passed > offset) {
                 throw new BridgeException(
                         ErrorCode.CUT_NOT_ALLOWED,
                         passed,
@@ -99,14 +116,7 @@ final class CleanerGuard {
                                 + " and removed older records in favor of ones that would be truncated; replicate the partition"
                                 + " in full (RESTART_AT the source's log start)");
             }
-        }
-
-        /** Rejects a cut that removes a marker on which the cleaner may have acted. Reads the log, so no lock of the broker may be held. */
-        void checkTransactions(Replica replica, long offset) throws BridgeException {
-            UnifiedLog log = replica.log();
-            Long passed = checkpoints.get(name);
-            // checkAllows rejects a cut below the checkpoint.
-            if (cleaner == null || passed == null || passed <= log.logStartOffset() || passed > offset) {
+            if (cleaner == null || passed <= log.logStartOffset()) {
                 return;
             }
             long marker;

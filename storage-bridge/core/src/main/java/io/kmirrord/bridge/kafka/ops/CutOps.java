@@ -21,7 +21,7 @@ import scala.Option;
 
 /**
  * TRUNCATE, and what every cut checks. Checks, the snapshot of the followers and the cut are one section under the
- * partition's write lock (hazards.md#proof-of-a-cut). Thread-safe.
+ * partition's write lock (hazards.md#proof-of-a-cut). The daemon paces the requests (decision 0020). Thread-safe.
  */
 final class CutOps {
     static final Set<Phase> CUTTABLE = EnumSet.of(Phase.PREPARING, Phase.MIRRORING, Phase.STOPPING);
@@ -57,8 +57,9 @@ final class CutOps {
         Response.Cut cut;
         try (TierGuard.Pause uploads = tiers.pause(replica)) {
             uploads.checkTruncation(request.offset());
-            prepareReplicas(replica, request, check(replica, request));
-            cut = truncateLeader(replica, request);
+            boolean removes = check(replica, request);
+            boolean checked = prepareReplicas(replica, request, removes);
+            cut = truncateLeader(replica, request, removes, checked);
         }
         replica.partition().tryCompleteDelayedRequests();
         LogFlush.truncated(replica.log());
@@ -88,9 +89,12 @@ final class CutOps {
     /**
      * A failover depends on no other node: cleaner limits protect its truncation, and the stop epoch starts at exactly that offset, so
      * Kafka truncates a returning replica too.
+     *
+     * @return whether the cleaners were checked, including the leader's
      */
-    private void prepareReplicas(Replica replica, Request.Truncate request, boolean removes) throws BridgeException {
-        if (removes && !replica.isStopping()) {
+    private boolean prepareReplicas(Replica replica, Request.Truncate request, boolean removes) throws BridgeException {
+        boolean checksCleaners = removes && !replica.isStopping();
+        if (checksCleaners) {
             checks.prepare(replica, request.offset());
         }
         try {
@@ -101,16 +105,20 @@ final class CutOps {
             }
             LOG.info("{}: out-of-sync replicas will truncate by leader epoch only: {}", replica.name(), e.getMessage());
         }
+        return checksCleaners;
     }
 
-    private Response.Cut truncateLeader(Replica replica, Request.Truncate request) throws BridgeException {
+    private Response.Cut truncateLeader(Replica replica, Request.Truncate request, boolean removes, boolean checked)
+            throws BridgeException {
         synchronized (replica.slot()) {
             try (CleanerGuard.Pause pause = cleaner.pause(replica)) {
-                pause.checkTransactions(replica, request.offset());
+                if (removes && !(checked && cleaner.isSuspended(replica))) {
+                    pause.check(replica, request.offset());
+                }
                 Lock lock = replica.writeLock();
                 lock.lock();
                 try {
-                    return truncateLocked(replica, request, pause);
+                    return truncateLocked(replica, request);
                 } finally {
                     lock.unlock();
                 }
@@ -118,8 +126,7 @@ final class CutOps {
         }
     }
 
-    private Response.Cut truncateLocked(Replica replica, Request.Truncate request, CleanerGuard.Pause pause)
-            throws BridgeException {
+    private Response.Cut truncateLocked(Replica replica, Request.Truncate request) throws BridgeException {
         boolean removes = check(replica, request);
         long offset = request.offset();
         replica.slot().close();
@@ -127,7 +134,6 @@ final class CutOps {
             confirmEnd(replica, request);
             return new Response.Cut(offset, -1);
         }
-        pause.checkAllows(offset);
         UnifiedLog log = replica.log();
         int cut = Epochs.highestFrom(replica.epochs(log), offset, log.logEndOffset());
         // A replica that has not passed an earlier barrier may hold what that one cut.

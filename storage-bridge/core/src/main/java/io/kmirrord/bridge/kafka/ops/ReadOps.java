@@ -11,7 +11,6 @@ import io.kmirrord.bridge.wire.TopicIdPartition;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,12 +30,12 @@ final class ReadOps {
 
     private final BrokerNode node;
     private final Replicas replicas;
-    private final CleanerCheckpoints checkpoints;
+    private final CleanerGuard cleaner;
 
     ReadOps(BrokerNode node, Replicas replicas, CleanerGuard cleaner) {
         this.node = node;
         this.replicas = replicas;
-        this.checkpoints = new CleanerCheckpoints(cleaner::checkpoints, InstantSource.system());
+        this.cleaner = cleaner;
     }
 
     Response.Description describe(Request.Describe request) throws BridgeException {
@@ -95,7 +94,7 @@ final class ReadOps {
         String logDir = unlocked.get().parentDir();
         Map<TopicPartition, Long> cleaned = byLogDir.get(logDir);
         if (cleaned == null) {
-            cleaned = checkpoints.of(logDir);
+            cleaned = cleaner.checkpoints(logDir);
             byLogDir.put(logDir, cleaned);
         }
         synchronized (replica.slot()) {

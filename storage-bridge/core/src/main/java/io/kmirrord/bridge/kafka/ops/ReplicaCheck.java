@@ -8,7 +8,6 @@ import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import java.io.IOException;
-import java.time.InstantSource;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /** Checks whether a replica on this broker can be truncated. Reads the log, so no lock of the broker may be held. Thread-safe. */
@@ -16,13 +15,11 @@ final class ReplicaCheck {
     private final BrokerNode node;
     private final Replicas replicas;
     private final CleanerGuard cleaner;
-    private final CleanerCheckpoints cached;
 
     ReplicaCheck(BrokerNode node, Replicas replicas, CleanerGuard cleaner) {
         this.node = node;
         this.replicas = replicas;
         this.cleaner = cleaner;
-        this.cached = new CleanerCheckpoints(cleaner::checkpoints, InstantSource.system());
     }
 
     Obstacle check(TruncationQuery query) {
@@ -55,7 +52,7 @@ final class ReplicaCheck {
         }
         // Before the checkpoint, which a round writes when it ends.
         boolean cleaning = cleaner.isCleaning(replica);
-        long passed = (prepares ? cleaner.checkpoints() : cached.of(log.parentDir())).getOrDefault(replica.name(), -1L);
+        long passed = cleaner.checkpoint(log, prepares);
         if (passed < 0 && !log.config().compact) {
             return Obstacle.NONE;
         }
