@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.StopOffsets;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Collection;
@@ -48,6 +49,15 @@ public final class PresentStates {
             }
         }
         return found;
+    }
+
+    /** Returns the offsets that the stops of the present generations have used; partitions without any are left out. */
+    public static Map<TopicPartition, StopOffsets> stopOffsets(StateView view, String mirror) {
+        Map<TopicPartition, StopOffsets> stops = new HashMap<>();
+        recorded(view, mirror, view.topics(mirror))
+                .forEach((partition, state) -> stops.put(partition, StopOffsets.of(state)));
+        stops.values().removeIf(StopOffsets.NONE::equals);
+        return stops;
     }
 
     /** Returns where operators let partitions begin that are not copied whole. */

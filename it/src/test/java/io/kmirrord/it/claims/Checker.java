@@ -242,12 +242,25 @@ record Checker(Flow flow) {
                 .forEach((partition, count) -> missing.add(count + " records of " + partition));
         Map<GroupPartition, Long> synced = flow.destination().offsets(offsets.keySet());
         offsets.forEach((place, offset) -> {
-            if (!offset.equals(synced.get(place))) {
+            long found = synced.getOrDefault(place, -1L);
+            if (found != offset && !isPastStop(place.partition(), offset, found)) {
                 missing.add("offset %d of %s in %s (found %s)"
                         .formatted(offset, place.group(), place.partition(), synced.get(place)));
             }
         });
         return missing;
+    }
+
+    /** Returns whether a group has advanced within the log, and only over offsets at which no client has written a record. */
+    private boolean isPastStop(TopicPartition partition, long committed, long found) {
+        return found > committed
+                && found <= flow.destination().offset(partition, OffsetSpec.latest())
+                && Stream.concat(
+                                flow.ledger().records().keySet().stream(),
+                                flow.destination().records(IsolationLevel.READ_UNCOMMITTED).keySet().stream())
+                        .noneMatch(record -> record.partition().equals(partition)
+                                && record.offset() >= committed
+                                && record.offset() < found);
     }
 
     private static long difference(Map<TopicPartition, Long> sourceEnds, Map<TopicPartition, Long> destinationEnds) {

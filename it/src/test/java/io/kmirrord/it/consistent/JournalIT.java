@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.it.fixture.AclTable;
+import io.kmirrord.it.fixture.AfterStop;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;
@@ -192,7 +193,8 @@ final class JournalIT {
 
             succeeds("failover", app.name, "--consistent", "--yes");
             assertThat(List.of(app.committed("left"), app.committed("right"))).containsOnly(3);
-            assertThat(destination.offset(app.name, app.local("in"))).isEqualTo(3);
+            assertThat(destination.offset(app.name, app.local("in")))
+                    .isEqualTo(AfterStop.offset(app.mirror, app.local("in"), 3));
             assertThat(succeeds("salvage", "list", app.name).out())
                     .contains(app.local("left").toString());
             succeeds("failover", app.name, "--consistent", "--yes");
@@ -334,7 +336,8 @@ final class JournalIT {
                 }
             }
             succeeds("failover", app.name, "--consistent", "--yes");
-            assertThat(destination.offset(app.name, app.local("in"))).isEqualTo(4);
+            assertThat(destination.offset(app.name, app.local("in")))
+                    .isEqualTo(AfterStop.offset(app.mirror, app.local("in"), 4));
             assertThat(app.mirror.daemonLogs()).contains("that no daemon wrote");
         }
     }

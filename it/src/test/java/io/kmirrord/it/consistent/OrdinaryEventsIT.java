@@ -5,6 +5,7 @@ import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.it.fixture.AfterStop;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Metrics;
@@ -157,11 +158,12 @@ final class OrdinaryEventsIT {
     }
 
     /** Requires whole transactions with their input and their offset, and returns their number. */
-    private static int survivors(Copier application) {
+    private int survivors(Copier application) {
         List<String> left = values(application.name + "-left");
         assertThat(values(application.name + "-right")).isEqualTo(left);
         assertThat(values(application.in.topic())).startsWith(left.toArray(String[]::new));
-        assertThat(destination.offset(application.name, application.in)).isEqualTo(left.size());
+        assertThat(destination.offset(application.name, application.in))
+                .isEqualTo(AfterStop.offset(mirror, application.in, left.size()));
         return left.size();
     }
 
@@ -213,7 +215,8 @@ final class OrdinaryEventsIT {
         failOver();
 
         assertThat(survivors(app)).isEqualTo(BEFORE);
-        assertThat(destination.offset(latest.topic(), latest)).isEqualTo(Preludes.OLD_RECORDS);
+        assertThat(destination.offset(latest.topic(), latest))
+                .isEqualTo(AfterStop.offset(mirror, latest, Preludes.OLD_RECORDS));
     }
 
     @Test
@@ -396,8 +399,7 @@ final class OrdinaryEventsIT {
 
         assertThat(part.exitCode()).as("%s", part).isZero();
         assertThat(values(name + "-left")).hasSize(BEFORE);
-        assertThat(destination.offset(name, new TopicPartition(name + "-in", 0)))
-                .isEqualTo(BEFORE);
+        assertThat(destination.offset(name, app.in)).isEqualTo(AfterStop.offset(mirror, app.in, BEFORE));
     }
 
     /** The source purges two records that are not replicated, and one output of their transactions stays paused. */
@@ -440,7 +442,8 @@ final class OrdinaryEventsIT {
             failOver();
 
             assertThat(values(streams.name + "-left")).hasSize(BEFORE + 3).isEqualTo(values(streams.name + "-right"));
-            assertThat(destination.offset(streams.name, streams.in)).isEqualTo(BEFORE + 3);
+            assertThat(destination.offset(streams.name, streams.in))
+                    .isEqualTo(AfterStop.offset(mirror, streams.in, BEFORE + 3));
         }
     }
 

@@ -203,7 +203,7 @@ class ApplicationsIT {
         }
         syncUntil(fixture, () -> !fixture.notSynced().contains("busy"));
         stop("drill");
-        assertThat(here.offset("busy", partition)).isEqualTo(300);
+        assertThat(here.offset("busy", partition)).as("past the mark at 300").isEqualTo(301);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.kmirrord.it.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.it.fixture.AfterStop;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Places;
@@ -155,7 +156,9 @@ class GroupFailoverIT {
                         .position())
                 .lmo();
         long place = here.offset(partition.topic(), partition);
-        assertThat(place).isBetween(before.synced(), Math.min(before.committed(), copied));
+        long consumed = Math.min(place, copied);
+        assertThat(consumed).isBetween(before.synced(), before.committed());
+        assertThat(place).isEqualTo(AfterStop.offset(fixture, partition, consumed));
         assertThat(copied < before.committed() || !behind)
                 .as("the copy ends at %d, and %d was read", copied, before.committed())
                 .isTrue();

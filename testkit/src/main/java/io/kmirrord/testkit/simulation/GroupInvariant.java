@@ -4,6 +4,7 @@ package io.kmirrord.testkit.simulation;
 import io.kmirrord.statemachine.GroupOffset.Committed;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * I5: a synced group offset lies in [log start, HW]; stopped, paused and local topics and active groups are untouched.
@@ -47,18 +48,23 @@ final class GroupInvariant {
     }
 
     /** A partition is about to be opened: local records will follow at the high watermark. */
-    static void opening(SimCluster cluster) {
+    static void opening(SimCluster cluster, @Nullable Committed before) {
         SimGroup group = cluster.group;
         Committed committed = group.committed;
         SimLog log = cluster.leaderLog();
-        if (committed == null || group.active || log == null) {
+        if (before == null || committed == null || group.active || log == null) {
             return;
         }
         long reach = group.cutTo < 0 ? cluster.highWatermark : Math.min(group.cutTo, cluster.highWatermark);
+        long unread = Math.min(reach, before.offset());
+        boolean skips = log.batches().stream()
+                .anyMatch(batch -> batch.offset >= Math.max(unread, log.start())
+                        && batch.offset < committed.offset()
+                        && (batch.kind == Batch.Kind.DATA || batch.kind == Batch.Kind.TRANSACTIONAL));
         Violation.unless(
-                committed.offset() <= Math.max(reach, log.start()),
+                !skips && committed.offset() <= Math.max(cluster.highWatermark, log.start()),
                 "I5",
-                () -> "the group at " + committed + " skips what follows at " + reach + ": " + cluster);
+                () -> "the group at " + committed + " skips what follows at " + unread + ": " + cluster);
         Violation.unless(
                 committed.offset() >= log.start() || log.start() > cluster.highWatermark,
                 "I5",

@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.GroupOffset.Leave;
 import io.kmirrord.statemachine.GroupOffset.Situation;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.StopOffsets;
 import java.util.Objects;
 
 /**
@@ -196,11 +197,12 @@ final class SimGroups {
             return;
         }
         Situation situation = situation(cluster, log, recorded, -1);
-        if (rules.opening().apply(situation) instanceof Commit commit) {
+        Committed before = group.committed;
+        if (StopOffsets.of(recorded).skip(situation, rules.opening().apply(situation)) instanceof Commit commit) {
             group.committed = new Committed(commit.offset(), -1);
             group.synced = null;
         }
-        GroupInvariant.opening(cluster);
+        GroupInvariant.opening(cluster, before);
         group.cutTo = -1;
     }
 

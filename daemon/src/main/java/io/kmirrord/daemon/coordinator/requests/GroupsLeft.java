@@ -8,6 +8,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.diff.GroupReading;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
@@ -17,6 +18,7 @@ import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.daemon.sync.groups.OffsetsLeft;
+import io.kmirrord.statemachine.StopOffsets;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
@@ -54,6 +56,7 @@ final class GroupsLeft {
     private final Map<String, String> reasons = new HashMap<>();
     private final Set<Obstacle> obstacles = new LinkedHashSet<>();
     private final Set<String> notes = new TreeSet<>();
+    private Map<TopicPartition, StopOffsets> stops = Map.of();
 
     /** The situation, which decides what a group that differs means. */
     enum Rule {
@@ -89,6 +92,7 @@ final class GroupsLeft {
             if (isSwitching()) {
                 syncs.forEach(sync -> synced(sync.now()));
             }
+            stops = calls.state().readOwn(view -> PresentStates.stopOffsets(view, calls.mirror()));
             compare(consumers, source.groups(), calls.parts().groups(), scope);
             compare(shares, source.shareGroups(), calls.parts().shares(), scope);
             for (OffsetsLeft offsets : List.of(
@@ -211,8 +215,15 @@ final class GroupsLeft {
     private boolean isAhead(Map<TopicPartition, CommittedOffset> source, Map<TopicPartition, CommittedOffset> synced) {
         return source.entrySet().stream()
                 .anyMatch(one -> ends.containsKey(one.getKey())
-                        && synced.getOrDefault(one.getKey(), one.getValue()).offset()
-                                > one.getValue().offset());
+                        && isAhead(
+                                one.getKey(),
+                                one.getValue().offset(),
+                                synced.getOrDefault(one.getKey(), one.getValue())
+                                        .offset()));
+    }
+
+    private boolean isAhead(TopicPartition partition, long theirs, long ours) {
+        return ours > theirs && !stops.getOrDefault(partition, StopOffsets.NONE).moves(theirs, ours);
     }
 
     private void ahead(String text) {
@@ -275,7 +286,7 @@ final class GroupsLeft {
                 behind(text + (reasons.containsKey(group) ? ": " + reasons.get(group) : ""));
                 return Optional.empty();
             }
-            ahead = ahead == null && ours.offset() > theirs ? text : ahead;
+            ahead = ahead == null && isAhead(partition, theirs, ours.offset()) ? text : ahead;
         }
         return Optional.ofNullable(ahead);
     }

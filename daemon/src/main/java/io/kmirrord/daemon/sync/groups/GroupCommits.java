@@ -4,6 +4,7 @@ package io.kmirrord.daemon.sync.groups;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
@@ -27,6 +28,20 @@ public interface GroupCommits extends AutoCloseable {
      *     nothing more is to be committed under this hold: fenced, or not known
      */
     CompletableFuture<Map<String, CommitRefusal>> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits);
+
+    /**
+     * As {@link #commit}, but fails unless a condition holds for the groups. Where commits are transactional, it is tested while they are
+     * pending. It then sees every earlier commit of a consumer, and Kafka lets every later one win, so none is overwritten.
+     *
+     * @param condition may block, and may run on the caller's thread
+     */
+    default CompletableFuture<Map<String, CommitRefusal>> commitIf(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> commits, Predicate<Set<String>> condition) {
+        return condition.test(commits.keySet())
+                ? commit(commits)
+                : CompletableFuture.failedFuture(
+                        new IllegalStateException("the group offsets changed before they were committed"));
+    }
 
     /** Removes offsets, under the same conditions and with the same result as {@link #commit}. */
     CompletableFuture<Map<String, CommitRefusal>> remove(Map<String, Set<TopicPartition>> removals);

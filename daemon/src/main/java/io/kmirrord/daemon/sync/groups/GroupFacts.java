@@ -6,6 +6,7 @@ import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.RemovalDelay;
 import io.kmirrord.daemon.sync.SyncReports;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
+import io.kmirrord.statemachine.DiscardedStop;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -79,8 +80,8 @@ record GroupFacts(
         return new GroupFacts(settings, generations, left, chosenStarts, cuts, owed, synced, outdated, reports, delay);
     }
 
-    /** A cut that left the log's end at {@code to}; it was at {@code end} before. */
-    record Cut(String salvageId, long to, long end) {}
+    /** A cut that left the log's end at {@code to}; it was at {@code end} before. A {@link DiscardedStop} has no salvage id. */
+    record Cut(@Nullable String salvageId, long to, long end) {}
 
     /** The lowest of those that a group has not followed in a partition, -1 if there is none. */
     long cutTo(Pair pair) {
@@ -146,6 +147,17 @@ record GroupFacts(
                 }
             });
             Map<TopicPartition, List<Cut>> cuts = cuts(view, mirror, generations, synced);
+            Map<TopicPartition, StateName> states = new HashMap<>();
+            PresentStates.recorded(view, mirror, desiredStates).forEach((partition, state) -> {
+                states.put(partition, state.state());
+                // The partition's first round follows it.
+                DiscardedStop.of(state.memory())
+                        .filter(stop -> !synced.getOrDefault(partition.topic(), RecordValue.GroupSync.NONE)
+                                .partitions()
+                                .contains(partition.partition()))
+                        .ifPresent(stop -> cuts.computeIfAbsent(partition, name -> new ArrayList<>())
+                                .add(new Cut(null, stop.lmo(), stop.end())));
+            });
             Map<Pair, CutOwed> owed = owed(synced);
             // A consistent failover has set the offsets of consumer groups again, after every truncation.
             Predicate<String> reset = topic -> type == GroupType.CONSUMER
@@ -159,7 +171,7 @@ record GroupFacts(
                             .map(MirrorSettings::groups)
                             .orElse(null),
                     generations,
-                    PresentStates.of(view, mirror, desiredStates),
+                    states,
                     PresentStates.chosenStarts(desiredStates.values()),
                     cuts,
                     owed,

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -187,7 +188,7 @@ final class GroupRecords {
         if (then.size() <= MOST_OWED) {
             owed.clear();
             owed.addAll(then);
-            cuts.forEach(cut -> followed.add(cut.salvageId()));
+            cuts.stream().flatMap(cut -> Stream.ofNullable(cut.salvageId())).forEach(followed::add);
         }
     }
 

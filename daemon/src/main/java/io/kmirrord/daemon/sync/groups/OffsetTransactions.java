@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
@@ -86,11 +86,11 @@ final class OffsetTransactions {
     /**
      * Commits offsets.
      *
-     * @param wanted checked before each transaction is committed; if false, the transaction is aborted and this fails
+     * @param wanted tested with the groups of each transaction before it is committed; unless true, the transaction is aborted and this fails
      * @return the groups whose offsets were rejected, wholly or in some topics
      */
     Map<String, CommitRefusal> commit(
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> commits, BooleanSupplier wanted) {
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> commits, Predicate<Set<String>> wanted) {
         Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
         commits.forEach((group, some) -> {
             Map<TopicPartition, CommittedOffset> stored = new HashMap<>();
@@ -104,7 +104,7 @@ final class OffsetTransactions {
      * Commits the offset -1, by which the protocol says that there is none. Unlike OffsetDelete, that is fenced and needs no
      * DELETE permission. Otherwise as {@link #commit}.
      */
-    Map<String, CommitRefusal> remove(Map<String, Set<TopicPartition>> removals, BooleanSupplier wanted) {
+    Map<String, CommitRefusal> remove(Map<String, Set<TopicPartition>> removals, Predicate<Set<String>> wanted) {
         Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
         removals.forEach((group, partitions) ->
                 offsets.put(group, partitions.stream().collect(Collectors.toMap(one -> one, one -> NO_OFFSET))));
@@ -112,7 +112,7 @@ final class OffsetTransactions {
     }
 
     private Map<String, CommitRefusal> write(
-            Map<String, Map<TopicPartition, CommittedOffset>> commits, BooleanSupplier wanted) {
+            Map<String, Map<TopicPartition, CommittedOffset>> commits, Predicate<Set<String>> wanted) {
         // Each partition of the offsets topic costs a transaction two writes.
         List<String> groups = commits.keySet().stream()
                 .sorted(Comparator.comparingInt(OffsetTransactions::likelyPartition))
@@ -124,7 +124,7 @@ final class OffsetTransactions {
             coordinators.keySet().retainAll(add(List.copyOf(coordinators.keySet()), refused));
             if (!coordinators.isEmpty()) {
                 send(coordinators, commits, refused);
-                end(wanted.getAsBoolean());
+                commitOrAbort(coordinators.keySet(), wanted);
             }
         }
         return refused;
@@ -135,6 +135,19 @@ final class OffsetTransactions {
         return Math.abs(group.hashCode() % DEFAULT_OFFSETS_PARTITIONS);
     }
 
+    /** Consumers cannot read their offsets while a transaction is open, so a failed test aborts it too. */
+    private void commitOrAbort(Set<String> groups, Predicate<Set<String>> wanted) {
+        boolean commit = false;
+        try {
+            commit = wanted.test(groups);
+        } finally {
+            end(commit);
+        }
+        if (!commit) {
+            throw new IllegalStateException("the remaining group offsets were not committed: the commit was cancelled");
+        }
+    }
+
     private void end(boolean commit) {
         EndTxnRequestData request = new EndTxnRequestData()
                 .setTransactionalId(id)
@@ -142,9 +155,6 @@ final class OffsetTransactions {
                 .setProducerEpoch(epoch)
                 .setCommitted(commit);
         required(new EndTxnRequest.Builder(request, false));
-        if (!commit) {
-            throw new IllegalStateException("the remaining group offsets were not committed: the commit was cancelled");
-        }
     }
 
     /**

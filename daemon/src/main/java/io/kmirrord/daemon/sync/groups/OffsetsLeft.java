@@ -4,6 +4,8 @@ package io.kmirrord.daemon.sync.groups;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.sync.MirrorState;
+import io.kmirrord.daemon.sync.PresentStates;
+import io.kmirrord.statemachine.StopOffsets;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.SyncedGroup;
 import java.util.ArrayList;
@@ -56,17 +58,30 @@ public record OffsetsLeft(
         // In this order, an offset that the sync has just replicated is also seen on the source.
         GroupOffsets present = await(() -> destination.offsets(groups));
         GroupOffsets committed = await(() -> source.offsets(groups));
+        Map<TopicPartition, StopOffsets> stops = state.readOwn(view -> PresentStates.stopOffsets(view, state.mirror()));
         List<Left> left = new ArrayList<>();
         recorded.forEach((topic, entries) -> entries.forEach(one -> {
             Map<TopicPartition, CommittedOffset> ours =
                     new HashMap<>(present.offsets().getOrDefault(one.group(), Map.of()));
             ours.keySet().removeIf(partition -> !partition.topic().equals(topic));
             if (!missing(committed, one, ours.keySet()).isEmpty()) {
-                boolean synced = one.vanishedMs() == 0 && one.digest().equals(TrackedOffsets.digest(ours));
+                boolean synced = one.vanishedMs() == 0
+                        && (one.digest().equals(TrackedOffsets.digest(ours))
+                                || (!one.digest().isEmpty() && isMoved(ours, stops)));
                 left.add(new Left(one.group(), topic, synced));
             }
         }));
         return left;
+    }
+
+    /** Returns whether a stop explains why offsets differ from those that the sync wrote. */
+    private static boolean isMoved(
+            Map<TopicPartition, CommittedOffset> offsets, Map<TopicPartition, StopOffsets> stops) {
+        return offsets.entrySet().stream()
+                .anyMatch(one -> one.getValue().leaderEpoch() < 0
+                        && one.getValue().offset()
+                                == stops.getOrDefault(one.getKey(), StopOffsets.NONE)
+                                        .firstWritable());
     }
 
     private Set<TopicPartition> missing(GroupOffsets offsets, SyncedGroup one, Set<TopicPartition> partitions) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DeleteConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -63,7 +64,14 @@ public final class ProducerCommits implements GroupCommits {
     @Override
     public CompletableFuture<Map<String, CommitRefusal>> commit(
             Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
-        return CompletableFuture.supplyAsync(() -> write(held -> held.commit(commits, this::holds)), thread);
+        return commitIf(commits, groups -> true);
+    }
+
+    @Override
+    public CompletableFuture<Map<String, CommitRefusal>> commitIf(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> commits, Predicate<Set<String>> condition) {
+        return CompletableFuture.supplyAsync(
+                () -> write(held -> held.commit(commits, groups -> condition.test(groups) && holds())), thread);
     }
 
     @Override
@@ -74,7 +82,7 @@ public final class ProducerCommits implements GroupCommits {
     /** The offset -1 stays visible to tools until it expires, so it is then deleted if the principal may do that. */
     private Map<String, CommitRefusal> removeAll(Map<String, Set<TopicPartition>> removals) {
         long beganNanos = System.nanoTime();
-        Map<String, CommitRefusal> refused = write(held -> held.remove(removals, this::holds));
+        Map<String, CommitRefusal> refused = write(held -> held.remove(removals, groups -> holds()));
         List<CompletableFuture<?>> deletions = new ArrayList<>();
         removals.forEach((group, partitions) -> {
             // A deletion is not fenced, so a daemon that was paused since the transaction must not send it.

@@ -1,23 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.statemachine.GroupOffset;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.StopOffsets;
+import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** Offsets that a stop commits before partitions open. Pure. */
-final class StopRound {
+record StopRound(GroupFacts facts, Map<TopicPartition, StopOffsets> stops) {
+    /**
+     * Offsets to commit, by group. No group is in both maps.
+     *
+     * @param clamped groups with an offset that would skip records immediately
+     * @param advanced groups that only move past the offsets of the stop
+     */
+    record Commits(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> clamped,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> advanced) {
+        static final Commits NONE = new Commits(Map.of(), Map.of());
 
-    private StopRound() {}
+        Map<TopicPartition, OffsetAndMetadata> of(String group) {
+            return clamped.getOrDefault(group, advanced.getOrDefault(group, Map.of()));
+        }
+    }
 
-    /** Groups whose offsets could lie outside of the log. */
+    /** Reads a view, on its thread; empty if the mirror does not exist. */
+    static Optional<StopRound> read(StateView view, String mirror, GroupType type) {
+        return GroupFacts.read(view, mirror, type)
+                .map(facts -> new StopRound(facts, PresentStates.stopOffsets(view, mirror)));
+    }
+
+    /** Groups whose offsets a stop may change. */
     static Set<String> wanted(GroupScope scope, GroupList local) {
         Set<String> groups = new HashSet<>();
         local.groups().forEach((group, kind) -> {
@@ -29,19 +52,33 @@ final class StopRound {
     }
 
     /** Decides for partitions of a known range; one without is left as it is. */
-    static Map<String, Map<TopicPartition, OffsetAndMetadata>> commits(
-            GroupFacts facts, GroupOffsets present, Map<TopicPartition, LogRange> ranges) {
-        Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = new HashMap<>();
-        present.offsets()
-                .forEach((group, offsets) -> offsets.forEach((partition, ours) -> {
-                    LogRange range = ranges.get(partition);
-                    if (range != null
-                            && decide(facts, new GroupPlan.Pair(group, partition), ours, range)
-                                    instanceof GroupOffset.Commit commit) {
-                        commits.computeIfAbsent(group, name -> new HashMap<>())
-                                .put(partition, new OffsetAndMetadata(commit.offset()));
-                    }
-                }));
+    Commits commits(GroupOffsets present, Map<TopicPartition, LogRange> ranges) {
+        Commits commits = new Commits(new HashMap<>(), new HashMap<>());
+        present.offsets().forEach((group, offsets) -> {
+            Map<TopicPartition, OffsetAndMetadata> changed = new HashMap<>();
+            boolean clamps = false;
+            for (Map.Entry<TopicPartition, CommittedOffset> one : offsets.entrySet()) {
+                LogRange range = ranges.get(one.getKey());
+                if (range == null) {
+                    continue;
+                }
+                GroupOffset.Situation now = situation(new GroupPlan.Pair(group, one.getKey()), one.getValue(), range);
+                StopOffsets stop = stops.getOrDefault(one.getKey(), StopOffsets.NONE);
+                GroupOffset clamped = GroupOffset.beforeOpening(now);
+                if (stop.skip(now, clamped) instanceof GroupOffset.Commit commit) {
+                    clamps |= clamped instanceof GroupOffset.Commit;
+                    // The metadata, such as the stream time of Kafka Streams, stays true if the same records were read.
+                    // The leader epoch ends at LMO, so a consumer would take a higher offset with it for a truncation.
+                    String metadata = one.getValue().offset() == stop.from() && stop.moves(stop.from(), commit.offset())
+                            ? one.getValue().metadata()
+                            : "";
+                    changed.put(one.getKey(), new OffsetAndMetadata(commit.offset(), metadata));
+                }
+            }
+            if (!changed.isEmpty()) {
+                (clamps ? commits.clamped() : commits.advanced()).put(group, changed);
+            }
+        });
         return commits;
     }
 
@@ -55,8 +92,8 @@ final class StopRound {
         return unseen;
     }
 
-    private static GroupOffset decide(GroupFacts facts, GroupPlan.Pair pair, CommittedOffset ours, LogRange range) {
-        return GroupOffset.beforeOpening(new GroupOffset.Situation(
+    private GroupOffset.Situation situation(GroupPlan.Pair pair, CommittedOffset ours, LogRange range) {
+        return new GroupOffset.Situation(
                 facts.states().getOrDefault(pair.partition(), StateName.UNKNOWN),
                 range.start(),
                 range.end(),
@@ -64,6 +101,6 @@ final class StopRound {
                 new GroupOffset.Committed(ours.offset(), ours.leaderEpoch()),
                 -1,
                 false,
-                facts.progressed(pair, ours.offset(), range.end()) ? -1 : facts.cutTo(pair)));
+                facts.progressed(pair, ours.offset(), range.end()) ? -1 : facts.cutTo(pair));
     }
 }

@@ -17,25 +17,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InvalidProducerEpochException;
-import org.apache.kafka.common.errors.ProducerFencedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clamps group offsets to the log before a stopped partition opens (hazards.md#stale-group-offsets). It fences the
- * previous sync first. An offset above the log end would skip the first local records. Partitions that stop together
- * are settled together.
+ * Clamps group offsets to the log before a stopped partition opens (hazards.md#stale-group-offsets), and moves groups that have
+ * read everything past the mark (hazards.md#group-at-the-mark). It fences the previous sync first. An offset above the log end
+ * would skip the first local records. Partitions that stop together are settled together.
  *
- * <p>A stop never waits for it longer than its patience, plus some time for each group that must be moved: coordinators that
+ * <p>A stop never waits for it longer than its patience, plus some time for each group that must be clamped: coordinators that
  * are down would hold up a failover. What is not settled then is logged. Thread-safe.
  */
 public final class StopSettling {
@@ -64,7 +61,8 @@ public final class StopSettling {
      * @param groups of the destination, of that type
      * @param fence takes a mirror's transactional id from whoever holds it; completes when no commit that was decided before can
      *     come any more; idempotent, does not block
-     * @param commits makes what is closed after use, by mirror
+     * @param commits makes what is closed after use, by mirror; under a transactional id of this node, because all daemons stop
+     *     their partitions at the same time
      * @param patience of a stop
      * @param gathering delays the first pass, so that other partitions can join it
      */
@@ -118,14 +116,14 @@ public final class StopSettling {
      *
      * @param unseen why something could not be read for the time being
      */
-    private record Found(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits, List<String> unseen) {}
+    private record Found(StopRound.Commits commits, List<String> unseen) {}
 
     /** Settles some partitions of a mirror: a script that is run again until it succeeds or patience ends. */
     private final class Settling implements AutoCloseable {
         private final String mirror;
         private final Set<TopicPartition> partitions;
         private final long startNanos = System.nanoTime();
-        private Duration allowed = patience;
+        private volatile Duration allowed = patience;
         private boolean fenced;
         private @Nullable GroupCommits holder;
 
@@ -137,20 +135,14 @@ public final class StopSettling {
         private void run() {
             String problem = "no response yet";
             while (leftNanos() > 0) {
-                long attemptNanos = System.nanoTime();
-                long pauseNanos = AGAIN_NANOS;
                 try {
                     attempt();
                     return;
                 } catch (RuntimeException | Error e) {
                     Throwable reason = e instanceof NoAnswerException failed ? failed.reason() : e;
                     problem = reason instanceof TimeoutException ? problem : Problems.text(reason);
-                    if (reason instanceof ProducerFencedException || reason instanceof InvalidProducerEpochException) {
-                        // Another daemon is settling its partitions. An immediate retry would fence it in turn.
-                        pauseNanos += ThreadLocalRandom.current().nextLong(1 + 2 * (System.nanoTime() - attemptNanos));
-                    }
                 }
-                LockSupport.parkNanos(Math.min(pauseNanos, leftNanos()));
+                LockSupport.parkNanos(Math.min(AGAIN_NANOS, leftNanos()));
             }
             LOG.warn(
                     "mirror {}: offsets of {} (partitions: {}) were not finalized within {} s; the partitions"
@@ -183,37 +175,51 @@ public final class StopSettling {
                 return;
             }
             GroupList local = await(groups.list(scope.get()));
-            Found found = check(scope.get(), local);
-            if (!found.commits().isEmpty()) {
+            Found found = check(StopRound.wanted(scope.get(), local), local);
+            StopRound.Commits decided = found.commits();
+            if (!decided.equals(StopRound.Commits.NONE)) {
                 Duration needed = patience.plus(
-                        PER_GROUP.multipliedBy(Math.min(found.commits().size(), MOST_GROUPS_WAITED_FOR)));
+                        PER_GROUP.multipliedBy(Math.min(decided.clamped().size(), MOST_GROUPS_WAITED_FOR)));
                 allowed = needed.compareTo(allowed) > 0 ? needed : allowed;
                 holder = holder == null ? commits.apply(mirror) : holder;
                 await(holder.begin());
-                found = check(scope.get(), local);
-                Map<String, CommitRefusal> refused = await(holder.commit(found.commits()));
-                if (!refused.isEmpty()) {
-                    LOG.warn("mirror {}: group offsets remain outside the log's offset range: {}", mirror, refused);
-                }
+                commit(holder, decided.clamped(), local);
+                commit(holder, decided.advanced(), local);
             }
             if (!found.unseen().isEmpty()) {
                 throw new NoAnswerException("some offsets could not be read: " + String.join("; ", found.unseen()));
             }
         }
 
-        private Found check(GroupScope scope, GroupList local) {
-            var wanted = StopRound.wanted(scope, local);
+        /** Decides again inside each transaction: a consumer may have committed, or another leader may have finished the stop. */
+        private void commit(
+                GroupCommits held, Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets, GroupList local) {
+            if (offsets.isEmpty()) {
+                return;
+            }
+            Map<String, CommitRefusal> refused = await(held.commitIf(offsets, some -> {
+                StopRound.Commits again = check(some, local).commits();
+                return some.stream().allMatch(group -> again.of(group).equals(offsets.get(group)));
+            }));
+            if (!refused.isEmpty()) {
+                LOG.warn(
+                        "mirror {}: group offsets remain at the mark or outside the log's offset range: {}",
+                        mirror,
+                        refused);
+            }
+        }
+
+        private Found check(Set<String> wanted, GroupList local) {
             // The facts cover all partitions of the mirror, and a large stop has hundreds of passes.
-            Optional<GroupFacts> facts = wanted.isEmpty()
-                    ? Optional.of(GroupFacts.NONE)
-                    : await(topic.readToEnd(view -> GroupFacts.read(view, mirror, type)));
-            if (facts.isEmpty()) {
-                return new Found(Map.of(), List.of());
+            Optional<StopRound> round = wanted.isEmpty()
+                    ? Optional.of(new StopRound(GroupFacts.NONE, Map.of()))
+                    : await(topic.readToEnd(view -> StopRound.read(view, mirror, type)));
+            if (round.isEmpty()) {
+                return new Found(StopRound.Commits.NONE, List.of());
             }
             GroupOffsets present = await(groups.offsets(wanted));
             LogRanges logs = await(groups.logs(touched(present)));
-            return new Found(
-                    StopRound.commits(facts.get(), present, logs.ranges()), StopRound.unseen(local, present, logs));
+            return new Found(round.get().commits(present, logs.ranges()), StopRound.unseen(local, present, logs));
         }
 
         private Set<TopicPartition> touched(GroupOffsets present) {

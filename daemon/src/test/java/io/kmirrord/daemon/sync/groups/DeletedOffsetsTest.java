@@ -323,6 +323,16 @@ final class DeletedOffsetsTest {
         assertThat(left(Set.of(new TopicPartition("b", 0)))).isEmpty();
     }
 
+    @Test
+    void offsetsThatAStopMovedPastTheMarkAreStillTheSyncs() {
+        site.source.commit("done", A0, at(100, 3));
+        round();
+        site.marked(A0, StateName.STOPPED, 100, 100);
+        site.here.commit("done", A0, at(101, -1));
+        site.source.delete("done");
+        assertThat(left(Set.of(A0))).containsExactly(new OffsetsLeft.Left("done", "a", true));
+    }
+
     private List<OffsetsLeft.Left> left(Set<TopicPartition> partitions) {
         GroupList list = site.source.list(GroupScope.ALL).join();
         GroupOffsets read = site.source.offsets(list.groups().keySet()).join();

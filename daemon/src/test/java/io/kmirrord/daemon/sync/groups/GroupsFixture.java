@@ -8,8 +8,13 @@ import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.RecordedStates;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.Memory;
+import io.kmirrord.statemachine.Position;
+import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -111,5 +116,29 @@ final class GroupsFixture {
 
     static CommittedOffset at(long offset, int epoch) {
         return new CommittedOffset(offset, epoch, "");
+    }
+
+    /** Records a stop of generation 7 that has appended everything up to its last mark. */
+    void marked(TopicPartition partition, StateName state, long lmo, long mark) {
+        Memory memory = Memory.beginning(null).withTouch(Touch.MIRRORED).withContact("source", 1);
+        topic.put(
+                new RecordKey.MirrorPartitionState(MIRROR, A, partition.partition(), 7, 9),
+                new RecordValue.MirrorPartitionState(
+                        "a",
+                        new Recorded(
+                                new EffectId(7, 9, state == StateName.STOPPED ? 2 : 1),
+                                state,
+                                "",
+                                state,
+                                memory,
+                                -1,
+                                new Position("source", 3, lmo, 9, 0),
+                                9,
+                                mark,
+                                null,
+                                0,
+                                -1,
+                                0)));
+        here.log(partition, 0, mark + 1);
     }
 }

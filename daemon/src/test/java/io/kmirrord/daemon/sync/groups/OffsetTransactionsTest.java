@@ -136,7 +136,7 @@ class OffsetTransactionsTest {
         Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = new HashMap<>();
         IntStream.range(0, groups).forEach(n -> commits.put("g" + n, Map.of(PARTITION, new OffsetAndMetadata(5))));
         transactions.init();
-        return transactions.commit(commits, () -> wanted);
+        return transactions.commit(commits, some -> wanted);
     }
 
     @Test

@@ -36,6 +36,7 @@ final class StopSettlingTest {
     private final AtomicInteger fenced = new AtomicInteger();
     private final List<FakeCommits> holders = new ArrayList<>();
     private Set<String> unfit = Set.of();
+    private Runnable afterDecision = () -> {};
     private CompletableFuture<Void> fencing = CompletableFuture.completedFuture(null);
 
     @BeforeEach
@@ -61,6 +62,7 @@ final class StopSettlingTest {
                 },
                 mirror -> {
                     FakeCommits holder = site.commits();
+                    afterDecision.run();
                     holder.deny(unfit);
                     holders.add(holder);
                     return holder;
@@ -230,5 +232,41 @@ final class StopSettlingTest {
 
         done(both);
         assertThat(fenced).hasValue(1);
+    }
+
+    @Test
+    void groupsAtTheMarkAdvanceOnceAndAfterThoseThatAreClamped() {
+        site.marked(A1, StateName.STOPPING, 40, 5_040);
+        site.here.commit("done", A1, new CommittedOffset(40, 3, "stream time"));
+        site.here.commit("lagging", A1, at(39, 3));
+        site.here.commit("beyond", A1, new CommittedOffset(9_000, 3, "lost"));
+        done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
+        done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
+        assertThat(site.here.committed("done", A1)).isEqualTo(new CommittedOffset(5_041, -1, "stream time"));
+        assertThat(site.here.committed("lagging", A1)).isEqualTo(at(39, 3));
+        assertThat(site.here.committed("beyond", A1)).isEqualTo(at(5_041, -1));
+        assertThat(holders).hasSize(1);
+        assertThat(holders.get(0).commits()).map(Map::keySet).containsExactly(Set.of("beyond"), Set.of("done"));
+    }
+
+    @Test
+    void aCommitAfterTheDecisionIsKeptAndOtherGroupsStillAdvance() {
+        site.marked(A1, StateName.STOPPING, 40, 40);
+        site.here.commit("rewound", A1, at(40, 3));
+        site.here.commit("done", A1, at(40, 3));
+        afterDecision = () -> site.here.commit("rewound", A1, at(7, 3));
+        done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
+        assertThat(site.here.committed("rewound", A1)).isEqualTo(at(7, 3));
+        assertThat(site.here.committed("done", A1)).isEqualTo(at(41, -1));
+    }
+
+    @Test
+    void aDaemonThatWasPausedThroughADrillCommitsNothing() {
+        site.marked(A1, StateName.STOPPING, 40, 40);
+        site.here.commit("done", A1, at(40, 3));
+        afterDecision = () -> site.generation(8);
+        done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
+        assertThat(holders).hasSize(1);
+        assertThat(site.here.committed("done", A1)).isEqualTo(at(40, 3));
     }
 }
