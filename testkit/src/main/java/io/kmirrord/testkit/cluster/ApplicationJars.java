@@ -39,6 +39,15 @@ public final class ApplicationJars {
                         "org.apache.spark:spark-sql-kafka-0-10_2.13:" + Versions.property("spark")));
     }
 
+    /** Returns Spark Streaming (DStreams) with its Kafka connector, logging to standard error. */
+    public static List<Path> sparkStreaming() {
+        return KafkaClassPath.cached(
+                "spark-streaming",
+                List.of(
+                        "org.apache.spark:spark-streaming_2.13:" + Versions.property("spark"),
+                        "org.apache.spark:spark-streaming-kafka-0-10_2.13:" + Versions.property("spark")));
+    }
+
     /** Returns a Connect worker with Debezium's MariaDB connector, logging to standard error. */
     public static List<Path> debezium(KafkaVersion connect) {
         return KafkaClassPath.cached(
