@@ -74,7 +74,11 @@ final class OpenApi {
             operation.set("requestBody", content("The options of the command", body));
             responses.set(
                     "202", content("Accepted, now or earlier; poll its url", anyOf(List.of(OperationReport.class))));
-            responses.putObject("413").put("description", "The body exceeds " + HttpListener.MAX_BODY_BYTES + " bytes");
+            responses.set(
+                    "413",
+                    content(
+                            "The body exceeds " + HttpListener.MAX_BODY_BYTES + " bytes",
+                            anyOf(List.of(ErrorReport.class))));
         } else {
             route.parameters().forEach(one -> parameters.add(parameter(one.field().key, "query", schema(one))));
         }

@@ -5,6 +5,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.report.ErrorReport;
 import io.kmirrord.statetopic.kafka.Threads;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
@@ -13,6 +14,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -22,6 +24,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -43,6 +46,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -151,7 +155,7 @@ public final class HttpListener implements AutoCloseable {
         channel.pipeline()
                 .addLast(
                         new HttpServerCodec(MAX_HEADER_BYTES, MAX_HEADER_BYTES, MAX_HEADER_BYTES),
-                        new HttpObjectAggregator(MAX_BODY_BYTES, true),
+                        new BodyLimit(),
                         new Exchange(address, closeAfter(channel, RECEIVE_TIME)));
     }
 
@@ -164,19 +168,50 @@ public final class HttpListener implements AutoCloseable {
         return deadline;
     }
 
+    /** Names the limit, which Netty's own 413 does not. */
+    private static final class BodyLimit extends HttpObjectAggregator {
+        BodyLimit() {
+            super(MAX_BODY_BYTES, true);
+        }
+
+        @Override
+        protected @Nullable Object newContinueResponse(HttpMessage start, int limit, ChannelPipeline pipeline) {
+            return isContentLengthInvalid(start, limit) ? null : super.newContinueResponse(start, limit, pipeline);
+        }
+
+        /** Closing while the client still sends would reset the connection and lose the response. The client or the deadline closes it. */
+        @Override
+        protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
+            if (context.pipeline().get(Exchange.class).isFirstRequest()) {
+                CliException failure = CliError.API_BAD_REQUEST.withRemedy(
+                        "divide its lists among several requests, or omit topics to select all",
+                        "its body is too large; accepted: up to " + MAX_BODY_BYTES + " bytes");
+                Future<?> unused =
+                        context.writeAndFlush(encode(new ApiResponse(413, ErrorReport.of(failure), Map.of())));
+            }
+        }
+    }
+
     private final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         private final String address;
         private final Future<?> deadline;
+        private boolean taken;
 
         Exchange(String address, Future<?> deadline) {
             this.address = address;
             this.deadline = deadline;
         }
 
+        /** Returns true at most once. A pipelined request would get no response, so it must have no effect. */
+        boolean isFirstRequest() {
+            boolean first = !taken && !deadline.isDone();
+            taken = true;
+            return first;
+        }
+
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpRequest received) {
-            if (deadline.isDone()) {
-                // A pipelined request would get no response, so it must have no effect.
+            if (!isFirstRequest()) {
                 return;
             }
             deadline.cancel(false);
@@ -249,6 +284,10 @@ public final class HttpListener implements AutoCloseable {
 
     private static void send(Channel channel, ApiResponse response) {
         Future<?> unusedDeadline = closeAfter(channel, SEND_TIME);
+        Future<?> unused = channel.writeAndFlush(encode(response)).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    private static FullHttpResponse encode(ApiResponse response) {
         byte[] body = (Json.of(response.body()) + "\n").getBytes(StandardCharsets.UTF_8);
         FullHttpResponse sent = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()), Unpooled.wrappedBuffer(body));
@@ -259,7 +298,7 @@ public final class HttpListener implements AutoCloseable {
                 .set("X-Content-Type-Options", "nosniff")
                 .set("Connection", "close");
         response.headers().forEach(sent.headers()::set);
-        Future<?> unused = channel.writeAndFlush(sent).addListener(ChannelFutureListener.CLOSE);
+        return sent;
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class HttpListenerTest {
     private static final String GET = "GET / HTTP/1.1\r\n\r\n";
@@ -116,5 +117,23 @@ final class HttpListenerTest {
         assertThat(read(send("GET /?" + "topics=a&".repeat(1_500) + "consistent=true HTTP/1.1\r\n\r\n")))
                 .contains("done");
         assertThat(received.get(0).query()).containsKey("consistent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Content-Length: 4194304\r\n\r\nBODY" + GET,
+                "Transfer-Encoding: chunked\r\n\r\n400000\r\nBODY\r\n0\r\n\r\n" + GET,
+                "Expect: 100-continue\r\nContent-Length: 4194304\r\n\r\n"
+            })
+    void anOversizedBodyGetsAnErrorThatNamesTheLimit(String rest) throws IOException {
+        Socket socket = send("POST / HTTP/1.1\r\n" + rest.replace("BODY", "x".repeat(4 << 20)));
+        socket.shutdownOutput();
+
+        assertThat(read(socket))
+                .startsWith("HTTP/1.1 413")
+                .containsOnlyOnce("HTTP/1.1")
+                .contains("KM1040", "up to 262144 bytes");
+        assertThat(received).isEmpty();
     }
 }
