@@ -4,7 +4,6 @@ package io.kmirrord.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.kmirrord.cli.fake.FakeCluster;
@@ -24,6 +23,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.testkit.compare.ApiSchemas;
 import io.kmirrord.testkit.process.Poll;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.charset.StandardCharsets;
@@ -33,9 +33,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -55,6 +53,8 @@ abstract class ApiFixture {
             Set.of("__mirror_ac", "__mirror_acl.west", "orders", "salaries"),
             "partial",
             Set.of("__mirror_acl.west", "orders"));
+
+    private static final ApiSchemas SCHEMAS = new ApiSchemas(OpenApi.document());
 
     final FakeCluster cluster = new FakeCluster();
     final List<String> log = new CopyOnWriteArrayList<>();
@@ -178,21 +178,8 @@ abstract class ApiFixture {
     /** Also checks the response against the OpenAPI document, without tolerating undocumented fields. */
     Reply send(String user, String request, String key) {
         Reply reply = unvalidated(api, user, request, key);
-        String[] parts = request.split(" ", 3);
-        QueryStringDecoder uri = new QueryStringDecoder("/v1/" + parts[1]);
-        JsonNode document = OpenApi.document();
-        document.at("/components/schemas").forEach(one -> ((ObjectNode) one).put("additionalProperties", false));
-        ObjectNode schema = document.path("paths")
-                .path(Objects.requireNonNull(Route.at(uri.rawPath()).get(parts[0]))
-                        .route()
-                        .path)
-                .path(parts[0].toLowerCase(Locale.ROOT))
-                .requiredAt("/responses/" + (reply.status() < 300 ? reply.status() : "default")
-                        + "/content/application~1json/schema")
-                .deepCopy();
-        schema.set("components", document.get("components"));
         assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                        .getSchema(schema)
+                        .getSchema(SCHEMAS.response(request, reply.status()))
                         .validate(reply.body()))
                 .as(reply.text())
                 .isEmpty();

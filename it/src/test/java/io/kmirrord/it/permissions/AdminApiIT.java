@@ -188,7 +188,7 @@ final class AdminApiIT {
         for (String row :
                 (TABLE + "401 404 404 200 200 " + ServedApi.poll(owned)).lines().toList()) {
             String[] cells = row.split(" ", 6);
-            covered.add(api.route(cells[5]).path("operationId").asText());
+            covered.add(api.schemas().route(cells[5]).path("operationId").asText());
             for (int column = 0; column < callers.size(); column++) {
                 int expected = Integer.parseInt(cells[column]);
                 String caller = callers.get(column);
@@ -205,7 +205,8 @@ final class AdminApiIT {
                 }
             }
         }
-        all.assertThat(covered).containsExactlyInAnyOrderElementsOf(api.routes());
+        all.assertThat(covered)
+                .containsExactlyInAnyOrderElementsOf(api.schemas().routes());
         all.assertThat(api.send(ADMIN, "GET mirrors/team-red/history").body().findValuesAsText("verb"))
                 .containsOnly("create", "start", "sync");
         all.assertAll();

@@ -4,10 +4,10 @@ package io.kmirrord.it.permissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.kmirrord.cli.io.Json;
+import io.kmirrord.testkit.compare.ApiSchemas;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.Poll;
 import io.kmirrord.testkit.process.SupervisedProcess;
@@ -21,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -36,7 +35,7 @@ final class ServedApi implements AutoCloseable {
     private final String cluster;
     private final CertificateAuthority authority;
     private final String pem;
-    private final JsonNode document;
+    private final ApiSchemas schemas;
     private SupervisedProcess process;
     private String url = "";
     private int starts;
@@ -58,10 +57,8 @@ final class ServedApi implements AutoCloseable {
         this.clusters = clusters;
         authority = CertificateAuthority.create(dir.resolve("api-certificates"));
         pem = authority.issue("api", "ip:127.0.0.1").pem().toString();
-        document =
-                Json.MAPPER.readTree(Path.of("../docs/reference/openapi.json").toFile());
-        // Clients must tolerate new fields, but this release must document all of its own.
-        document.at("/components/schemas").forEach(schema -> ((ObjectNode) schema).put("additionalProperties", false));
+        schemas = new ApiSchemas(
+                Json.MAPPER.readTree(Path.of("../docs/reference/openapi.json").toFile()));
         process = start();
     }
 
@@ -146,28 +143,13 @@ final class ServedApi implements AutoCloseable {
         }
     }
 
-    /** Returns the ids of all documented routes. */
-    List<String> routes() {
-        return document.path("paths").findValuesAsText("operationId");
-    }
-
-    /** Returns the documentation of a request's route. */
-    JsonNode route(String request) {
-        String[] parts = request.split("[ ?]", 3);
-        String path = "/v1/"
-                + parts[1].replaceFirst("^mirrors/[^/]+", "mirrors/{mirror}")
-                        .replaceFirst("operations/.*", "operations/{id}");
-        return document.path("paths").required(path).required(parts[0].toLowerCase(Locale.ROOT));
+    ApiSchemas schemas() {
+        return schemas;
     }
 
     private void validate(String request, Reply reply) {
-        ObjectNode schema = route(request)
-                .requiredAt("/responses/" + (reply.status() < 300 ? reply.status() : "default")
-                        + "/content/application~1json/schema")
-                .deepCopy();
-        schema.set("components", document.get("components"));
         assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                        .getSchema(schema)
+                        .getSchema(schemas.response(request, reply.status()))
                         .validate(reply.body()))
                 .as("%s: %s", request, reply)
                 .isEmpty();
