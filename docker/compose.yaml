@@ -179,6 +179,7 @@ services:
     restart: unless-stopped
     environment:
       KMIRRORD_STATE_DIR: /tmp
+      KMIRRORD_UNPRIVILEGED: "true"
     volumes:
       - ../deploy/haproxy/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro
       - ../deploy/haproxy/kmirrord.lua:/usr/share/kmirrord/haproxy/kmirrord.lua:ro

@@ -272,8 +272,7 @@ final class BalancerRulesIT {
 
     @Test
     void aMissingDirectoryIsReportedAndClientsAreServed() throws IOException {
-        one.edit(dir.resolve("one").toString(), dir.resolve("missing").toString())
-                .start();
+        one.edit("KMIRRORD_STATE_DIR .", "KMIRRORD_STATE_DIR missing").start();
         one.awaitStatus(TOPIC, "503 clients go to west", "cannot save the times");
         assertThat(reached(one, TOPIC)).isEqualTo("west");
     }
@@ -296,5 +295,14 @@ final class BalancerRulesIT {
         SupervisedProcess process = one.edit(text, replacement).launch();
         assertThat(process.awaitExit(Duration.ofMinutes(1))).isTrue();
         assertThat(Files.readString(process.logFile())).contains(message);
+    }
+
+    @Test
+    void theWorkerSavesTheTimesWithoutBeingRoot() throws IOException {
+        one.start();
+        one.awaitStatus(TOPIC, "200 clients go to west");
+
+        assertThat(Files.getOwner(dir.resolve("one/kmirrord-orders.times")).getName())
+                .isNotEqualTo("root");
     }
 }
