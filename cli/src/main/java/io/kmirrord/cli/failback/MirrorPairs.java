@@ -10,6 +10,7 @@ import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -126,11 +127,27 @@ final class MirrorPairs {
                 && SourceSettings.name(definition.config()).equals(source);
     }
 
-    /** Returns the name for a new reverse mirror: the active cluster's, followed by the mirror's if that is taken. */
+    /**
+     * Returns the name for a new reverse mirror: the active cluster's for its main mirror, and otherwise that followed by the mirror's.
+     * ACLs and load balancers refer to the name in advance, so it must not depend on the order of the reversals.
+     */
     String newName(MirrorSnapshot forward) {
         String cluster = direction.active().name();
         String longer = cluster + "-" + forward.mirror();
-        return direction.returned().mirror(cluster).isPresent() && Names.isMirror(longer) ? longer : cluster;
+        boolean plain = isMain(forward) && direction.returned().mirror(cluster).isEmpty();
+        return plain || !Names.isMirror(longer) ? cluster : longer;
+    }
+
+    /** The main mirror of a source is the one with its name, or else the oldest. */
+    private boolean isMain(MirrorSnapshot forward) {
+        Side source = direction.returned();
+        Comparator<MirrorSnapshot> order = Comparator.comparing(
+                        (MirrorSnapshot one) -> !one.mirror().equals(source.name()))
+                .thenComparingLong(one -> one.definition().sinceGeneration())
+                .thenComparing(MirrorSnapshot::mirror);
+        return direction.active().mirrors().stream()
+                .filter(source::isSourceOf)
+                .noneMatch(other -> order.compare(other, forward) < 0);
     }
 
     /** Returns the patterns that only the returned cluster's other mirrors of the same topics have. */

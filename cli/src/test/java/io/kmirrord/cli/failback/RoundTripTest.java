@@ -317,4 +317,22 @@ final class RoundTripTest {
                 .as("when the command is repeated")
                 .isEqualTo(onBothClusters);
     }
+
+    @Test
+    void theOrderOfTheReversalsDoesNotChooseTheNames() {
+        topics.addAll(List.of("a-1", "b-1"));
+        east.create("b", west, Map.of(), "b-.*");
+        east.create("a", west, Map.of(), "a-.*");
+        assertThat(reverse(east, "a", west, "a-1")).isEqualTo("east-a");
+        assertThat(reverse(east, "b", west, "b-1")).isEqualTo("east");
+    }
+
+    @Test
+    void theMirrorsThatAreNamedAfterTheClustersFormAPair() {
+        topics.addAll(List.of("payments", "orders"));
+        east.create("payments", west, Map.of(), "payments");
+        east.create("west", west, Map.of(), "orders");
+        assertThat(reverse(east, "payments", west, "payments")).isEqualTo("east-payments");
+        assertThat(reverse(east, "west", west, "orders")).isEqualTo("east");
+    }
 }

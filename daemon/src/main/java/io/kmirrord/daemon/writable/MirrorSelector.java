@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.writable;
 
+import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Comparator;
@@ -21,6 +22,21 @@ public interface MirrorSelector {
     static MirrorSelector ofTopic(String topic) {
         return view -> view.desiredByMirrors(topic).stream()
                 .max(Comparator.comparingLong(DesiredTopic::generation))
+                .or(() -> withoutPrefix(view, topic))
                 .map(DesiredTopic::mirror);
+    }
+
+    /** A pair with a prefix has the prefixed name. The plain one can be that of another application's topic on the other cluster. */
+    private static Optional<DesiredTopic> withoutPrefix(StateView view, String topic) {
+        return view.mirrors().stream()
+                .flatMap(mirror -> view
+                        .mirror(mirror)
+                        .map(definition -> TopicNames.of(definition.config()))
+                        .filter(names -> !names.sourcePrefix().isEmpty())
+                        .flatMap(names -> names.local(topic))
+                        .stream()
+                        .flatMap(local -> view.desiredByMirrors(local).stream())
+                        .filter(one -> one.mirror().equals(mirror)))
+                .max(Comparator.comparingLong(DesiredTopic::generation));
     }
 }

@@ -112,11 +112,15 @@ final class TwoTeamsIT {
         for (Team team : List.of(red, blue)) {
             Records.create(west.site().cluster(), team.topic, 1, 1);
             sites.forEach(site -> allow(site, team.user, ResourceType.TOPIC, team.topic));
+            allow(east.site(), team.user, ResourceType.TOPIC, "__mirror_acl." + team.mirror);
             east.api()
                     .succeed(
                             ADMIN, "PUT mirrors/" + team.mirror + " {'source':'west','topics':['" + team.topic + "']}");
             east.api().succeed(ADMIN, "POST mirrors/" + team.mirror + "/start {'timeout':'3m'}");
         }
+        // Each team is granted its reverse mirror before the disaster.
+        allow(west.site(), red.user, ResourceType.TOPIC, "__mirror_acl.east");
+        allow(west.site(), blue.user, ResourceType.TOPIC, "__mirror_acl.east-blue");
         HaProxy one = CLUSTERS.manage(new HaProxy(CLUSTERS.dir().resolve("haproxy-1"), red.topic, blue.topic));
         HaProxy two = CLUSTERS.manage(new HaProxy(CLUSTERS.dir().resolve("haproxy-2"), red.topic, blue.topic));
         proxies = List.of(one, two);
@@ -138,11 +142,11 @@ final class TwoTeamsIT {
 
     private void roundTrip(Team first, Team second) throws IOException {
         move(List.of(first, second), east);
-        List<String> reverse = List.of(first.mirror, second.mirror);
-        assertThat(reverse).containsExactly("east", "east-" + second.user);
+        List<String> reverse = List.of(red.mirror, blue.mirror);
+        assertThat(reverse).containsExactly("east", "east-blue");
         move(List.of(first, second), west);
 
-        // The next round trip then gives the name "east" to the other team.
+        // The next round trip then creates them in the other order.
         for (String mirror : reverse) {
             assertThat(west.api()
                             .succeed(ADMIN, "DELETE mirrors/" + mirror + " {'yes':true}")
@@ -155,7 +159,7 @@ final class TwoTeamsIT {
     private void move(List<Team> teams, Region to) throws IOException {
         for (Team team : teams) {
             String path = "mirrors/" + team.mirror;
-            allow(to.site(), team.user, ResourceType.TOPIC, "__mirror_acl." + team.mirror);
+
             await("the ACL applies")
                     .atMost(PATIENCE)
                     .until(() -> to.api().send(basic(team.user), "GET " + path).status() == 200);
