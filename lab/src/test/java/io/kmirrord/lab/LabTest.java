@@ -8,12 +8,14 @@ import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.verb.Context;
 import io.kmirrord.testkit.junit.Golden;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +66,11 @@ final class LabTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
+                "bench --docs --smoke | --docs | without --smoke",
+                "bench --docs --scale 0.5 | --docs | smoke test",
+                "bench --docs --megabytes 20 | --docs | smoke test",
+                "bench --only rpo --case TLS | --case TLS | steady, catch-up",
+                "bench --baseline absent.json | --baseline absent.json | that bench/run wrote",
                 "bench --only 5G | --only 5G | in its name",
                 "demo --kafka-version 3.9.2 | --kafka-version 3.9.2 | 4.1, 4.2, 4.3, 4.4",
                 "demo --kafka-version latest | 'latest' is not a Kafka version | 4.4.0",
@@ -82,6 +89,16 @@ final class LabTest {
         assertThat(console.run(arguments.split(" ", -1))).isEqualTo(ExitCode.USAGE);
         assertThat(console.err()).contains(value).contains(accepted);
         assertThat(console.out()).isEmpty();
+    }
+
+    @Test
+    void theSavedResultsOfASmokeTestAreNotPublished(@TempDir Path results) throws IOException {
+        Path file = results.resolve("bench.json");
+        new ObjectMapper()
+                .writeValue(file.toFile(), Map.of("samples", List.of(), "failures", List.of(), "smoke", true));
+
+        assertThat(console.run("bench", "--again", "--docs", "--json=" + file)).isEqualTo(ExitCode.USAGE);
+        assertThat(console.err()).contains("smoke test cannot be published");
     }
 
     @Test

@@ -33,11 +33,10 @@ final class BenchIT {
     @ParameterizedTest
     @CsvSource({
         "latency, '100 ms, warm'",
-        "catch-up, '`fetch.yields.to.clients=true`, warm'",
+        "catch-up, '`fetch.yields.to.clients=true`, three replicas, warm'",
         "outage, '2.5 MB/s, 15 s outage, warm'",
         "small-batches, '50 partitions, warm'",
         "replicas, '1 KB random, 6 partitions, warm'",
-        "steady, 'steady load, warm'",
         "failover, '24 partitions, warm'",
         "large-failover, '500 partitions, warm'",
         "idle-bridge, 'with the agent, warm'",
@@ -45,8 +44,21 @@ final class BenchIT {
         "busy-partitions, 'daemon start, 2,500 partitions, warm'"
     })
     void aBenchmarkFillsEveryCellOfItsRow(String name, String row) throws Exception {
+        requireRow(row, "--only=" + name, "--case=");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "steady, TLS, 'MirrorMaker 2: destination CPU ÷ direct'",
+        "truncations, many, 'many partitions, 50 × 2 MB: `failover --consistent`, cold'"
+    })
+    void aCaseFillsEveryCellOfItsRow(String name, String selected, String row) {
+        requireRow(row, "--only=" + name, "--case=" + selected);
+    }
+
+    private void requireRow(String row, String benchmark, String cases) {
         Console bench = Console.run(
-                "bench", "--only=" + name, "--rounds=1", "--scale=0.05", "--json=" + dir.resolve("bench.json"));
+                "bench", benchmark, cases, "--rounds=1", "--scale=0.05", "--json=" + dir.resolve("bench.json"));
 
         assertThat(bench.exitCode()).as(bench.err()).isEqualTo(0);
         assertThat(bench.out().lines())
@@ -61,7 +73,7 @@ final class BenchIT {
     void switchoversAreMeasured() throws Exception {
         Path file = dir.resolve("bench.json");
 
-        Console bench = Console.run("bench", "--switchover", "--rounds=0", "--json=" + file);
+        Console bench = Console.run("bench", "--switchover", "--smoke", "--rounds=0", "--json=" + file);
 
         assertThat(bench.exitCode()).as(bench.err()).isEqualTo(0);
         assertThat(bench.err()).contains("creating the state topics on source");

@@ -8,10 +8,12 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.VersionProvider;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -25,17 +27,22 @@ import picocli.CommandLine.Option;
         description = {
             "Compares kmirrord with MirrorMaker 2 and a Kafka follower.",
             "Replicates the same topics with each and measures throughput, CPU time, memory and latency.",
-            "Takes up to 4 hours. Requires Linux, 16 GB of memory and 20 GB of disk space."
+            "Takes several hours. Requires an idle machine, Linux, 16 GB of memory and 20 GB of disk space."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class)
 public final class BenchCommand implements Callable<Integer> {
+    private static final long FULL_MEGABYTES = 2_000;
+    private static final Duration IDLE_LIMIT = Duration.ofMinutes(5);
+    private static final List<String> WITH_CASES = List.of(SteadyCost.NAME, CatchUp.NAME, Truncations.NAME);
+
     private final Console console;
 
     @Option(
             names = "--quick",
             description =
-                    "Run a five-minute subset: 1 KB records, 1 and 4 partitions, round-trip times of 0, 1 and 100 ms.")
+                    "Run a five-minute subset: 1 KB records, 1 and 4 partitions, round-trip times of 0, 1 and 100 ms."
+                            + " With --only steady, run a short form of that benchmark.")
     private boolean quick;
 
     @Option(names = "--latency", description = "Measure latency only, at round-trip times of 0 and 100 ms.")
@@ -50,6 +57,23 @@ public final class BenchCommand implements Callable<Integer> {
             description =
                     "Run only the benchmark named TEXT, or the cases whose name in the throughput table contains TEXT.")
     private String only = "";
+
+    @Option(
+            names = "--case",
+            paramLabel = "TEXT",
+            description = "With --only steady, catch-up or truncations, run only the cases whose name contains TEXT.")
+    private String cases = "";
+
+    @Option(
+            names = "--smoke",
+            description = "Do not wait for an idle machine, and reject --docs for the results. Reduced sizes imply it.")
+    private boolean smoke;
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "FILE",
+            description = "Also compare with the raw results of another run, such as one of an earlier release.")
+    private @Nullable Path baseline;
 
     @Option(
             names = "--rounds",
@@ -69,7 +93,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Size of each topic; default ${DEFAULT-VALUE}, halved with --quick. Small sizes are only useful as a smoke test.")
-    private long megabytes = 2_000;
+    private long megabytes = FULL_MEGABYTES;
 
     @Option(
             names = "--source-rate",
@@ -98,16 +122,45 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        var results = again ? Journal.read(json) : measure();
+        // Before the measurement, which can replace this file.
+        Optional<Results> earlier = Optional.ofNullable(baseline).map(file -> read("--baseline", file));
+        var results = again ? read("--json", json) : measure();
+        requirePublishable(results.smoke());
         var report = new Report(results);
         console.out().println(report.tables());
+        earlier.map(report::against).ifPresent(console.out()::println);
         if (docs) {
             report.writeTo(Path.of("docs"));
         }
         return results.failures().isEmpty() ? ExitCode.OK : ExitCode.PARTIAL;
     }
 
+    private static Results read(String option, Path file) {
+        try {
+            return Journal.read(file);
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    option + " " + file + ": cannot read the results: " + e.getMessage()
+                            + ". Name a file that bench/run wrote.");
+        }
+    }
+
+    private void requirePublishable(boolean smokeTest) {
+        if (docs && smokeTest) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "--docs: the results of a smoke test cannot be published. Measure without --smoke, --scale and --megabytes.");
+        }
+    }
+
     private Results measure() throws IOException {
+        boolean smokeTest = smoke || scale < 1 || megabytes < FULL_MEGABYTES;
+        requirePublishable(smokeTest);
+        if (!cases.isEmpty() && !WITH_CASES.contains(only)) {
+            throw new CliException(
+                    ExitCode.USAGE, "--case " + cases + ": add --only with one of: " + String.join(", ", WITH_CASES));
+        }
         if (latency && quick) {
             throw CliError.CONTRADICTION.with("--latency", "--quick");
         }
@@ -121,15 +174,22 @@ public final class BenchCommand implements Callable<Integer> {
         }
         List<Benchmark> selected = selected();
         var results = new Results(
-                Machine.describe(),
+                Machine.describe(smokeTest),
                 LocalDate.now(ZoneOffset.UTC).toString(),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
-                new ArrayList<>());
+                new ArrayList<>(),
+                smokeTest);
         var journal = new Journal(console, json, results);
-        Run.Size size = new Run.Size(rounds == null ? OptionalInt.empty() : OptionalInt.of(rounds), scale, megabytes);
-        selected.forEach(benchmark -> Run.execute(benchmark, journal, size));
+        Run.Size size =
+                new Run.Size(rounds == null ? OptionalInt.empty() : OptionalInt.of(rounds), scale, megabytes, cases);
+        for (Benchmark benchmark : selected) {
+            if (!smokeTest && !Machine.awaitIdle(benchmark.name(), journal, IDLE_LIMIT, Machine::idlePercent)) {
+                break;
+            }
+            Run.execute(benchmark, journal, size);
+        }
         return results;
     }
 
@@ -139,6 +199,9 @@ public final class BenchCommand implements Callable<Integer> {
                     matching(EndToEnd.NETWORKS.stream().map(Case::base).toList()).stream()
                             .map(Case::network)
                             .toList()));
+        }
+        if (quick && only.equals(SteadyCost.NAME)) {
+            return List.of(new SteadyCost(true));
         }
         if (quick) {
             Benchmark throughput = new Throughput(matching(Throughput.TARGETS), true);

@@ -14,7 +14,7 @@ final class Benchmarks {
         all.add(new Throughput(Throughput.ALL, false));
         all.add(new Replicas());
         all.add(new SmallBatches());
-        all.add(new SteadyCost());
+        all.add(new SteadyCost(false));
         all.add(new EndToEnd(EndToEnd.NETWORKS));
         all.add(new CatchUp());
         all.add(new OutageRecovery(OutageRecovery.MEGABYTES_PER_SECOND, OutageRecovery.OUTAGE_SECONDS));
@@ -26,6 +26,7 @@ final class Benchmarks {
         all.add(FailoverTime.LARGE);
         all.add(new FailbackTime());
         all.add(new FailbackBytes());
+        all.add(new Truncations());
         all.add(new RpoCost());
         return all;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
+import io.kmirrord.lab.site.Cleanup;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
@@ -16,71 +17,93 @@ import java.util.stream.Stream;
 
 /** Measures what a catch-up costs the producers of other topics on the destination, with and without yielding. Stateless. */
 final class CatchUp implements Benchmark {
+    static final String NAME = "catch-up";
     private static final String SETTING = "fetch.yields.to.clients=";
     private static final String BEFORE = "p99 before, ms";
     private static final String DURING = "p99 during, ms";
     private static final String RECORDS = "records during";
     private static final String SPEED = "catch-up, MB/s";
-    private static final int PER_SECOND = 1_000;
 
-    /** Of each p99, which is then the 30th slowest record or later. */
-    private static final int LEAST_RECORDS = 3_000;
+    /** Each write to three replicas wakes all brokers, so the higher rate would leave the catch-up little CPU time. */
+    private static final List<Shape> SHAPES =
+            List.of(new Shape("one replica", 1, 4, 1_000, 4, 3_000), new Shape("three replicas", 3, 6, 100, 10, 1_000));
+
+    /** @param leastRecords of each p99 during catch-ups */
+    private record Shape(
+            String text, int replicas, int partitions, int perSecond, int secondsBefore, int leastRecords) {
+        String row(boolean yields) {
+            return "`" + SETTING + yields + "`" + (replicas == 1 ? "" : ", " + text);
+        }
+    }
 
     @Override
     public String name() {
-        return "catch-up";
+        return NAME;
     }
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(5);
+        return Duration.ofMinutes(25);
     }
 
     @Override
     public String report(Samples samples) {
+        Table rates = new Table("warm rounds");
+        for (Shape shape : SHAPES) {
+            double[] ratios = samples.transposed().ratios(SPEED, true, shape.row(true), shape.row(false));
+            rates.put(shape.text(), "throughput with yielding ÷ without", Samples.spread(ratios, 2))
+                    .put(shape.text(), "target", "≥ 0.5");
+        }
         return samples.table("setting")
-                .value(BEFORE, 1)
-                .value(DURING, 1)
-                .ratio("p99 ratio", DURING, BEFORE)
-                .target(row -> "≤ 1.2")
-                .value(SPEED, 0)
-                .value(RECORDS, 0)
-                .toString();
+                        .value(BEFORE, 1)
+                        .value(DURING, 1)
+                        .ratio("p99 ratio", DURING, BEFORE)
+                        .target(row -> "≤ 1.2")
+                        .value(SPEED, 0)
+                        .value(RECORDS, 0)
+                + "\n" + rates;
     }
 
     @Override
     public void measure(Run run) {
-        Testbed testbed = Testbed.start(Network.NEAR, 1, run.folder(), run.cleanup());
-        Topic other = testbed.destinationTopics().create("other", 4, List.of(1));
+        for (Shape shape : run.selected(SHAPES, Shape::text)) {
+            run.attemptWithCleanup(shape.text(), cleanup -> measure(run, cleanup, shape));
+        }
+    }
+
+    private static void measure(Run run, Cleanup cleanup, Shape shape) {
+        Testbed testbed =
+                Testbed.start(Network.NEAR, 1, shape.replicas(), Jvms.SMALL, Map.of(), Run.folder(cleanup), cleanup);
+        Topic other = testbed.destinationTopics().spread("other", shape.partitions(), shape.replicas());
         PacedProducer producer =
                 new PacedProducer(testbed.destination().client(), Map.of("linger.ms", 0), other, 1_000);
-        run.cleanup().process(producer);
+        cleanup.process(producer);
         // Early, so that the JIT compiler works on the produce path while the source is filled.
-        producer.keepWriting(PER_SECOND);
-        Topic topic = testbed.fill("backlog", Data.RANDOM, 4, run.topicBytes());
-        Trial trial = new Trial(run, testbed, Kmirrord.create(testbed, Network.NEAR), topic, producer.acknowledged());
+        producer.keepWriting(shape.perSecond());
+        Topic topic = testbed.fill("backlog", Data.RANDOM, shape.partitions(), run.topicBytes() / shape.replicas());
+        Trial trial = new Trial(run, shape, testbed, Kmirrord.create(testbed, Network.NEAR), topic, producer);
         for (int round = 0; round <= run.rounds(4) && run.hasTime(); round++) {
             int current = round;
             for (boolean yields : List.of(false, true)) {
-                run.attempt(SETTING + yields + ", round " + round, () -> trial.measure(yields, current));
+                run.attempt(shape.row(yields) + ", round " + round, () -> trial.measure(yields, current));
             }
         }
     }
 
-    private record Trial(Run run, Testbed testbed, Copier mirror, Topic topic, Timings timings) {
+    private record Trial(Run run, Shape shape, Testbed testbed, Copier mirror, Topic topic, PacedProducer producer) {
 
         void measure(boolean yields, int round) {
-            configure(yields);
+            testbed.daemons().byNode().values().forEach(daemon -> configure(daemon, yields));
             testbed.awaitDeletions();
-            timings.take();
+            producer.flushAndTake();
             // Polls like the catch-up does, so that both sides include the cost of polling.
-            Poll.until(run.scaled(Duration.ofSeconds(4)), () -> mirror.copied(topic) >= 1);
-            long[] before = timings.take();
+            Poll.until(run.scaled(Duration.ofSeconds(shape.secondsBefore())), () -> mirror.copied(topic) >= 1);
+            long[] before = producer.flushAndTake();
             Window during = catchUp();
-            while (during.nanos().count() < run.scaled(LEAST_RECORDS)) {
+            while (during.nanos().count() < run.scaled(shape.leastRecords())) {
                 during = during.plus(catchUp());
             }
-            String row = "`" + SETTING + yields + "`";
+            String row = shape.row(yields);
             run.record(row, BEFORE, round, round > 0, Latency.of(before).most());
             run.record(
                     row,
@@ -97,19 +120,18 @@ final class CatchUp implements Benchmark {
                 mirror.start(topic);
                 Topics.await("the catch-up starts", () -> mirror.copied(topic) > 0);
                 Speed.Sample first = Speed.Sample.of(mirror, topic);
-                timings.take();
+                producer.acknowledged().take();
                 Poll.until(Duration.ofSeconds(20), () -> mirror.copied(topic) >= 1);
                 Speed.Sample last = Speed.Sample.of(mirror, topic);
                 double megabytes = (last.copied() - first.copied()) * topic.bytes() / 1e6;
-                return new Window(List.of(timings.take()), megabytes, last.seconds() - first.seconds());
+                return new Window(List.of(producer.flushAndTake()), megabytes, last.seconds() - first.seconds());
             } finally {
                 mirror.remove(topic);
             }
         }
 
         /** Replaces the daemon's file and waits until the daemon has logged the new value. */
-        private void configure(boolean yields) {
-            DaemonProcess daemon = testbed.daemons().beside(1);
+        private static void configure(DaemonProcess daemon, boolean yields) {
             Path file = daemon.logFile().resolveSibling(daemon.name() + ".properties");
             try {
                 Stream<String> others = Files.readAllLines(file).stream().filter(line -> !line.startsWith(SETTING));

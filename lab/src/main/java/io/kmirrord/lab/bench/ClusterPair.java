@@ -6,6 +6,7 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.verb.Context;
+import io.kmirrord.lab.site.Cleanup;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.mirror.Daemons;
@@ -21,8 +22,12 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Starts two clusters that can mirror each other, and runs {@code mirrorctl} against them in this JVM. */
-record ClusterPair(Run run, Path dir) {
+record ClusterPair(Run run, Cleanup cleanup, Path dir) {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    ClusterPair(Run run, Path dir) {
+        this(run, run.cleanup(), dir);
+    }
 
     /** A cluster. The mirror that has it as its source, and the profile of that source, have its name. */
     record Side(KafkaCluster cluster, Daemons daemons, Admin admin) {
@@ -34,12 +39,12 @@ record ClusterPair(Run run, Path dir) {
     /** Starts a cluster, by default of one broker, but not yet its daemons. */
     Side start(String name, UnaryOperator<KafkaClusterBuilder> settings) {
         BridgedCluster started = BridgedCluster.start(
-                settings.apply(Testbed.plainBuilder(name, dir, run.cleanup())),
+                settings.apply(Testbed.plainBuilder(name, dir, cleanup)),
                 List.of("-Xmx512m"),
                 dir.resolve(name + "-mirroring"),
-                run.cleanup());
+                cleanup);
         Admin admin = started.cluster().admin();
-        run.cleanup().process(admin);
+        cleanup.process(admin);
         return new Side(started.cluster(), started.daemons(), admin);
     }
 
@@ -57,7 +62,7 @@ record ClusterPair(Run run, Path dir) {
 
     /** Waits for liveness: a daemon is not ready until the first mirror has created the state topic. */
     static void startDaemon(Side side) {
-        BridgedCluster.awaitPage(side.daemons().start().beside(1), "/healthz");
+        side.daemons().start().byNode().values().forEach(daemon -> BridgedCluster.awaitPage(daemon, "/healthz"));
     }
 
     void change(Side side, String line) {

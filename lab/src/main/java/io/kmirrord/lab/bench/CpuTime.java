@@ -25,7 +25,10 @@ record CpuTime(double seconds, double compilerSeconds) {
     static CpuTime total(Collection<Long> pids) {
         return new CpuTime(
                 pids.stream().mapToDouble(Usage::cpuSeconds).sum(),
-                pids.stream().mapToDouble(Usage::compilerSeconds).sum());
+                pids.stream()
+                        .map(ThreadTimes::of)
+                        .mapToDouble(ThreadTimes::compilerSeconds)
+                        .sum());
     }
 
     double compilerPercent() {

@@ -29,8 +29,10 @@ record Journal(Console console, Path file, Results results) {
         write();
     }
 
-    private synchronized void fail(String failure) {
+    synchronized void fail(String failure) {
         results.failures().add(failure);
+        note("FAILED: " + failure);
+        write();
     }
 
     void note(String line) {
@@ -55,7 +57,6 @@ record Journal(Console console, Path file, Results results) {
             }
             var failure = (what + ": " + reason(e)).replaceAll("\\s+", " ");
             fail(failure);
-            note("FAILED: " + failure);
         }
         write();
     }

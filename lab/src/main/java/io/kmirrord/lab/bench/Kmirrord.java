@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.cli.Mirrorctl;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +53,31 @@ record Kmirrord(Testbed testbed, String mirror) implements Copier {
         mirrorctl("config", mirror, "--set", setting);
     }
 
+    /** Runs {@code work} with another value of a setting. Unsetting it afterwards would lose a value that {@code create} stored. */
+    void with(String key, String value, Runnable work) {
+        String stored;
+        try {
+            stored = new ObjectMapper()
+                    .readTree(mirrorctl("config", mirror, "--output=json"))
+                    .required("config")
+                    .path(key)
+                    .asText();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the settings of mirror " + mirror, e);
+        }
+        set(key + "=" + value);
+        try {
+            work.run();
+        } finally {
+            mirrorctl("config", mirror, stored.isEmpty() ? "--unset=" + key : "--set=" + key + "=" + stored);
+        }
+    }
+
+    /** Deletes the mirror, once its topics are removed. */
+    void delete() {
+        mirrorctl("delete", mirror, "--yes", TIMEOUT);
+    }
+
     /** Starts mirroring, and waits until every partition does. */
     void startAndWait(Topic topic) {
         mirrorctl("start", mirror, "--topics", topic.name(), TIMEOUT);
@@ -87,15 +115,17 @@ record Kmirrord(Testbed testbed, String mirror) implements Copier {
         return pids;
     }
 
-    private void mirrorctl(String... arguments) {
+    private String mirrorctl(String... arguments) {
         var all = new ArrayList<>(
                 List.of("--bootstrap-server", testbed.destination().bootstrapServers()));
         all.addAll(List.of(arguments));
         var output = new StringWriter();
-        var writer = new PrintWriter(output, true);
-        var code = Mirrorctl.run(new Console(writer, writer), all.toArray(String[]::new));
+        StringWriter errors = new StringWriter();
+        var code = Mirrorctl.run(
+                new Console(new PrintWriter(output, true), new PrintWriter(errors, true)), all.toArray(String[]::new));
         if (code != ExitCode.OK) {
-            throw new CliException(code, "mirrorctl " + String.join(" ", arguments) + " printed: " + output);
+            throw new CliException(code, "mirrorctl " + String.join(" ", arguments) + " printed: " + errors + output);
         }
+        return output.toString();
     }
 }

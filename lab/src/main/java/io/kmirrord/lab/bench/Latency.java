@@ -13,10 +13,15 @@ record Latency(double half, double most) {
     private static final double NANOS = 1e6;
 
     static Latency of(long[] nanos) {
+        return new Latency(percentile(nanos, 50), percentile(nanos, 99));
+    }
+
+    /** Returns milliseconds; percentile 100 is the maximum. */
+    static double percentile(long[] nanos, int percent) {
         if (nanos.length == 0) {
             throw new IllegalStateException("no record arrived during the measurement");
         }
         long[] sorted = LongStream.of(nanos).sorted().toArray();
-        return new Latency(sorted[sorted.length / 2] / NANOS, sorted[sorted.length * 99 / 100] / NANOS);
+        return sorted[Math.min(sorted.length - 1, sorted.length * percent / 100)] / NANOS;
     }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * MirrorMaker 2, a new process for each copy. A pair of clusters sees at most one copy with each tuning.
+ * MirrorMaker 2, a new process for each copy. A pair of clusters sees at most one copy with each alias of the source.
  */
 final class MirrorMaker implements Copier {
     static final String NAME = "MirrorMaker 2";
@@ -39,27 +39,27 @@ final class MirrorMaker implements Copier {
 
     private final Testbed testbed;
     private final Topics destination;
-    private final boolean tuned;
+    private final String alias;
     private final Map<String, String> settings;
     private final List<String> jvmOptions;
     private Optional<SupervisedProcess> process = Optional.empty();
 
     MirrorMaker(Testbed testbed, boolean tuned) {
-        this(testbed, tuned, Map.of(), JavaCommand.BOTH_COMPILERS);
+        this(testbed, tuned ? "tuned" : "default", tuned ? TUNED : Map.of(), JavaCommand.BOTH_COMPILERS);
     }
 
     /** @param settings override all others */
-    MirrorMaker(Testbed testbed, boolean tuned, Map<String, String> settings, List<String> jvmOptions) {
+    MirrorMaker(Testbed testbed, String alias, Map<String, String> settings, List<String> jvmOptions) {
         this.settings = settings;
         this.jvmOptions = jvmOptions;
         this.testbed = testbed;
         this.destination = testbed.destinationTopics();
-        this.tuned = tuned;
+        this.alias = alias;
     }
 
     @Override
     public String name() {
-        return tuned ? TUNED_NAME : NAME;
+        return settings.equals(TUNED) ? TUNED_NAME : NAME;
     }
 
     /** Its JVM is new, and warms up in this time. */
@@ -73,20 +73,16 @@ final class MirrorMaker implements Copier {
         var dir = testbed.source().dir().resolveSibling("mirror-maker");
         try {
             Files.createDirectories(dir);
-            var file = Files.writeString(dir.resolve(alias() + ".properties"), properties(topic.name()));
+            var file = Files.writeString(dir.resolve(alias + ".properties"), properties(topic.name()));
             process = Optional.of(SupervisedProcess.start(
                     new JavaCommand("mirror-maker", MAIN_CLASS, KafkaClassPath.mirrorMaker(VERSION))
                             .heapMb(HEAP_MB)
                             .jvmOptions(jvmOptions)
                             .arguments(List.of(file.toString()))
-                            .build(dir, dir.resolve(alias() + ".log"))));
+                            .build(dir, dir.resolve(alias + ".log"))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private String alias() {
-        return tuned ? "tuned" : "default";
     }
 
     private String properties(String topic) {
@@ -104,8 +100,7 @@ final class MirrorMaker implements Copier {
                 offset.storage.replication.factor=1
                 status.storage.replication.factor=1
                 """.formatted(testbed.destination().bootstrapServers(), topic);
-        return (text + lines("SOURCE.", testbed.far()) + (tuned ? lines("", TUNED) : "") + lines("", settings))
-                .replace("SOURCE", alias());
+        return (text + lines("SOURCE.", testbed.far()) + lines("", settings)).replace("SOURCE", alias);
     }
 
     private static String lines(String prefix, Map<String, String> settings) {
@@ -126,7 +121,7 @@ final class MirrorMaker implements Copier {
     @Override
     public void remove(Topic topic) {
         stop();
-        destination.delete(name -> name.contains(alias() + "."));
+        destination.delete(name -> name.contains(alias + "."));
     }
 
     void stop() {
@@ -134,7 +129,7 @@ final class MirrorMaker implements Copier {
     }
 
     String nameOfCopy(Topic topic) {
-        return alias() + "." + topic.name();
+        return alias + "." + topic.name();
     }
 
     @Override

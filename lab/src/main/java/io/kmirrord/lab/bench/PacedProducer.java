@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -26,7 +27,7 @@ final class PacedProducer implements AutoCloseable {
     private final Topic topic;
     private final int recordBytes;
     private final Timings acknowledged = new Timings();
-    private boolean sticky;
+    private boolean jittered;
     private volatile boolean closed;
 
     /** @param settings those that differ from the defaults */
@@ -38,15 +39,36 @@ final class PacedProducer implements AutoCloseable {
         this.recordBytes = recordBytes;
     }
 
-    /** Leaves the choice of partitions to Kafka, which fills batches, and makes half of each value incompressible. Returns this. */
-    PacedProducer likeAnApplication() {
-        sticky = true;
+    /** Sends each record at a random time within its period, so that it keeps no fixed phase to a mirror's fetches. Returns this. */
+    PacedProducer jittered() {
+        jittered = true;
         return this;
     }
 
     /** Returns the times from each send to its acknowledgement. */
     Timings acknowledged() {
         return acknowledged;
+    }
+
+    /** Takes the timings after waiting for the records in flight, which can be the slowest. */
+    long[] flushAndTake() {
+        producer.flush();
+        return acknowledged.take();
+    }
+
+    /** Starts the {@code acks=all} producer of an unrelated topic, with ten records per second. It outlasts a stall of ten minutes. */
+    static PacedProducer neighbour(Map<String, Object> client, Topic topic) {
+        PacedProducer neighbour =
+                new PacedProducer(client, Map.of("linger.ms", 0, "delivery.timeout.ms", 600_000), topic, 100);
+        neighbour.prime();
+        neighbour.jittered().keepWriting(10);
+        return neighbour;
+    }
+
+    /** Writes an untimed record to each partition, because the first write opens connections and files. */
+    void prime() {
+        IntStream.range(0, topic.partitions()).forEach(this::send);
+        flushAndTake();
     }
 
     /** Writes on a new thread until it is closed. */
@@ -68,7 +90,8 @@ final class PacedProducer implements AutoCloseable {
     void write(int perSecond, Duration duration) {
         long start = System.nanoTime();
         for (long count = 0; !closed && System.nanoTime() - start < duration.toNanos(); count++) {
-            long due = start + TimeUnit.SECONDS.toNanos(count) / perSecond;
+            long jitter = jittered ? ThreadLocalRandom.current().nextLong(TimeUnit.SECONDS.toNanos(1)) : 0;
+            long due = start + (TimeUnit.SECONDS.toNanos(count) + jitter) / perSecond;
             while (due - System.nanoTime() > 0) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
@@ -88,11 +111,8 @@ final class PacedProducer implements AutoCloseable {
     private void send(int partition) {
         long sent = System.nanoTime();
         ByteBuffer value = ByteBuffer.allocate(recordBytes).putLong(sent);
-        while (sticky && value.position() < recordBytes / 2) {
-            value.putLong(ThreadLocalRandom.current().nextLong());
-        }
-        Future<RecordMetadata> unused = producer.send(
-                new ProducerRecord<>(topic.name(), sticky ? null : partition, null, value.array()), (done, error) -> {
+        Future<RecordMetadata> unused =
+                producer.send(new ProducerRecord<>(topic.name(), partition, null, value.array()), (done, error) -> {
                     if (error == null) {
                         acknowledged.add(System.nanoTime() - sent);
                     } else {

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /** The results as Markdown, in one block for each benchmark. */
 record Report(Results results) {
@@ -28,6 +29,29 @@ record Report(Results results) {
                         .map(benchmark -> "## " + benchmark.name() + "\n\n" + block(benchmark))
                         .collect(Collectors.joining("\n"))
                 + failures("");
+    }
+
+    /** Returns the ratio of the warm medians for every quantity that both runs measured. */
+    String against(Results baseline) {
+        Table table = new Table("warm rounds");
+        boolean common = false;
+        for (Sample sample : results.samples()) {
+            double[] ours = results.samplesOf(sample.benchmark()).values(sample.row(), true, sample.quantity());
+            double[] theirs = baseline.samplesOf(sample.benchmark()).values(sample.row(), true, sample.quantity());
+            if (ours.length > 0 && theirs.length > 0) {
+                String row = String.join("; ", sample.benchmark(), sample.row(), sample.quantity());
+                double ratio = Results.median(DoubleStream.of(ours)) / Results.median(DoubleStream.of(theirs));
+                table.put(row, "this run", Samples.spread(ours, 2))
+                        .put(row, "baseline", Samples.spread(theirs, 2))
+                        .put(row, "ratio", ratio, 2);
+                common = true;
+            }
+        }
+        return "## baseline\n\nMeasured on %s: %s.\n\n%s"
+                .formatted(
+                        baseline.date(),
+                        baseline.machine(),
+                        common ? table : "The runs have no warm measurement in common.\n");
     }
 
     private List<Benchmark> measured() {

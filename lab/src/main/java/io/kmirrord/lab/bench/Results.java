@@ -17,9 +17,16 @@ import java.util.stream.DoubleStream;
  * @param copies the warm rounds of {@link Throughput}
  * @param reads the warm rounds of {@link EndToEnd}
  * @param failures measurements that failed, each with its reason
+ * @param smoke whether it had reduced sizes or did not wait for an idle machine
  */
 record Results(
-        String machine, String date, List<Copy> copies, List<Read> reads, List<String> failures, List<Sample> samples) {
+        String machine,
+        String date,
+        List<Copy> copies,
+        List<Read> reads,
+        List<String> failures,
+        List<Sample> samples,
+        boolean smoke) {
     Results {
         // Absent in the file of an earlier release.
         samples = Objects.requireNonNullElseGet(samples, () -> samplesOf(copies, reads));

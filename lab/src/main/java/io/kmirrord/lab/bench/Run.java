@@ -20,6 +20,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The context of a benchmark while it measures. Thread-safe. */
@@ -37,8 +39,9 @@ final class Run {
      * @param rounds replaces each benchmark's own number, and its time budget
      * @param scale multiplies sizes
      * @param megabytes of a topic to catch up with, before scaling
+     * @param cases part of the name of each case to run
      */
-    record Size(OptionalInt rounds, double scale, long megabytes) {}
+    record Size(OptionalInt rounds, double scale, long megabytes, String cases) {}
 
     private Run(Benchmark benchmark, Journal journal, Size size, Cleanup cleanup) {
         this.benchmark = benchmark;
@@ -94,6 +97,33 @@ final class Run {
     /** Returns the number of warm rounds: that of {@code --rounds}, or else {@code usual}. */
     int rounds(int usual) {
         return size.rounds().orElse(usual);
+    }
+
+    /**
+     * Returns the cases that {@code --case} selects.
+     *
+     * @throws IllegalArgumentException if it selects none
+     */
+    <T> List<T> selected(List<T> cases, Function<T, String> name) {
+        List<T> selected = cases.stream()
+                .filter(each -> name.apply(each).contains(size.cases()))
+                .toList();
+        if (selected.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--case " + size.cases() + ": no case has this in its name. Use part of one of: "
+                            + cases.stream().map(name).collect(Collectors.joining("; ")));
+        }
+        return selected;
+    }
+
+    /** Runs a step whose processes and directories are removed when it ends, or when the benchmark is aborted. */
+    void attemptWithCleanup(String what, Consumer<Cleanup> step) {
+        attempt(what, () -> {
+            try (Cleanup own = new Cleanup()) {
+                cleanup.process(own);
+                step.accept(own);
+            }
+        });
     }
 
     /** Returns a size multiplied by {@code --scale}; at least 1. */

@@ -26,6 +26,14 @@ record Samples(List<Sample> all) {
         return map(sample -> sample.named(/* newRow= */ sample.quantity(), /* newQuantity= */ sample.row()));
     }
 
+    /** Returns the samples with a row for each first part of a {@link Speed#quantity}. */
+    Samples quantityPrefixesAsRows() {
+        return map(sample -> {
+            String[] parts = sample.quantity().split(Speed.SEPARATOR, 2);
+            return sample.named(sample.row() + Speed.SEPARATOR + parts[0], parts[parts.length - 1]);
+        });
+    }
+
     /** Starts a table that has a line for the cold and one for the warm rounds of each row; {@code corner} heads their names. */
     Summary table(String corner) {
         return new Summary(corner);

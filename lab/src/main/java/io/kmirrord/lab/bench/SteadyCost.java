@@ -1,210 +1,269 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
-import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.lab.bench.SteadyClusters.Flow;
+import io.kmirrord.lab.bench.ThreadTimes.Profile;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
-/** Measures what three replicas of a steady, compressed stream cost over TLS: CPU time, and the latency of the receiving brokers' own producer. Stateless. */
-final class SteadyCost implements Benchmark {
-    private static final int REPLICAS = 3;
-    private static final Network NETWORK = new Network(0, true);
-    private static final int RECORD_BYTES = 2_000;
-    /** About 20 MB/s after compression. */
-    private static final int RECORDS_PER_SECOND = 19_500;
-
-    private static final int LOCAL_RECORDS_PER_SECOND = 200;
-    private static final Duration LEAD_IN = Duration.ofSeconds(5);
-    private static final Duration PHASE = Duration.ofSeconds(10);
-    private static final Duration WARM_UP = Duration.ofMinutes(15);
-    /** The producer does not wait for the followers, so that all topics receive the same stream. */
-    private static final Map<String, Object> PRODUCER =
-            Map.of("compression.type", "lz4", "acks", "1", "enable.idempotence", false);
-    /** The segments of a contender's previous turn are rolled and removed during the lead-in. */
-    private static final Map<String, String> BROKERS =
-            Map.of("log.roll.ms", "45000", "log.retention.check.interval.ms", "2000");
-
-    private static final String UNREPLICATED = "unreplicated";
-    private static final String CORES = "cores";
-    private static final String P99 = "p99, ms";
+/**
+ * Compares the cost of mirroring a steady load with that of producing it directly to the destination, on a machine with spare CPU time.
+ *
+ * @param quick uses only the C1 compiler and short turns, and leaves out TLS and MirrorMaker 2
+ */
+record SteadyCost(boolean quick) implements Benchmark {
+    static final String NAME = "steady";
+    static final String SOURCE = "source, ms/s";
+    static final String DESTINATION = "destination, ms/s";
+    static final String P95 = "neighbour's p95, ms";
+    private static final String COPIERS = "of which copiers";
     private static final String RECORDS = "records/s";
+    private static final String LAG = "lag, records";
+    private static final String IDLE = "idle, %";
+
+    /** Records per second; the first that leaves enough of the machine idle is measured. */
+    private static final List<Integer> RATES = List.of(50, 25, 12, 6);
+
+    private static final int LEAST_IDLE_PERCENT = 25;
+    private static final List<SteadyContender> ALTERNATING = Stream.of(SteadyContender.values())
+            .filter(each -> each != SteadyContender.MIRROR_MAKER)
+            .toList();
+
+    private record Load(String text, int recordBytes, int partitions, Network network) {}
 
     @Override
     public String name() {
-        return "steady";
+        return NAME;
     }
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(60);
-    }
-
-    @Override
-    public String report(Samples samples) {
-        Samples ofContenders =
-                samples.map(sample -> sample.named("steady load", Speed.quantity(sample.row(), sample.quantity())));
-        String cores = Speed.quantity(Kmirrord.NAME, CORES);
-        return samples.table("contender")
-                        .value(RECORDS, 0)
-                        .value(CORES, 2)
-                        .value(P99, 1)
-                        .value(CpuTime.COMPILATION, 0) + "\n"
-                + ofContenders
-                        .table(Kmirrord.NAME)
-                        .ratio("CPU ÷ followers", cores, Speed.quantity(Follower.NAME, CORES))
-                        .ratio("CPU ÷ MirrorMaker 2", cores, Speed.quantity(MirrorMaker.NAME, CORES))
-                        .ratio(
-                                "p99 ÷ followers",
-                                Speed.quantity(Kmirrord.NAME, P99),
-                                Speed.quantity(Follower.NAME, P99))
-                        .target(row -> "≤ 1.2, ≤ 0.33, ≤ 1.2");
+        return Duration.ofMinutes(quick ? 11 : 180);
     }
 
     @Override
     public void measure(Run run) {
-        Testbed testbed = Testbed.start(NETWORK, REPLICAS, Jvms.packaged(), BROKERS, run.folder(), run.cleanup());
-        Topics source = testbed.sourceTopics();
-        Topics destination = testbed.destinationTopics();
-        int partitions = run.scaled(300);
-
-        Topic mirrored = source.create("mirrored", partitions, Testbed.LEADER);
-        Kmirrord mirror = Kmirrord.create(testbed, NETWORK);
-        // By default, the destination delays the deletion after each turn for a day.
-        mirror.set("on.source.shrink=apply");
-        mirror.startAndWait(mirrored);
-        Topic followed = source.create("followed", partitions, List.of(1, 2, 3, 4));
-        Topic consumed = source.create("consumed", partitions, Testbed.LEADER);
-        MirrorMaker maker = new MirrorMaker(
-                testbed,
-                false,
-                Map.of(
-                        "replication.factor",
-                        Integer.toString(REPLICAS),
-                        "destination.producer.compression.type",
-                        "lz4"),
-                Jvms.KAFKA);
-        maker.start(consumed);
-        run.cleanup().process(maker::stop);
-
-        PacedProducer onDestination = local(run, testbed.destination(), destination, List.of(1, 2, 3));
-        List<Contender> contenders = List.of(
-                new Contender(mirror, new Load(run, testbed, mirrored, destination, mirrored.name()), onDestination),
-                new Contender(
-                        new Follower(testbed),
-                        new Load(run, testbed, followed, source, followed.name()),
-                        local(run, testbed.source(), source, testbed.followers())),
-                new Contender(
-                        maker,
-                        new Load(run, testbed, consumed, destination, maker.nameOfCopy(consumed)),
-                        onDestination));
-        Load unreplicated =
-                new Load(run, testbed, source.create(UNREPLICATED, partitions, Testbed.LEADER), source, UNREPLICATED);
-        for (Contender contender : contenders) {
-            CpuTime.warmUp(
-                    run,
-                    contender.copier().name(),
-                    WARM_UP,
-                    () -> contender.turn(run).cost().cpu().compilerPercent());
+        List<Network> networks = quick ? List.of(Network.NEAR) : List.of(Network.NEAR, new Network(0, true));
+        List<Load> loads = new ArrayList<>();
+        for (Network network : networks) {
+            String suffix = " partitions, " + (network.tls() ? "TLS" : "plaintext") + (quick ? ", C1 only" : "");
+            loads.add(new Load("500 bytes, " + run.scaled(300) + suffix, 500, run.scaled(300), network));
+            loads.add(new Load("50 KB, 12" + suffix, 50_000, 12, network));
         }
-        for (int round = 1; round <= run.rounds(3) && (round == 1 || run.hasTime()); round++) {
-            double producing = unreplicated
-                    .cost(List.of(testbed.source().node(Testbed.LEADER).pid()))
-                    .cores();
-            unreplicated.clear();
-            for (Contender contender : Run.inTurn(contenders, round)) {
-                Turn turn = contender.turn(run);
-                Cost cost = turn.cost();
-                run.record(
-                        contender.copier().name(),
-                        Map.of(
-                                RECORDS,
-                                cost.recordsPerSecond(),
-                                CORES,
-                                cost.cores() - producing,
-                                P99,
-                                turn.p99(),
-                                CpuTime.COMPILATION,
-                                cost.cpu().compilerPercent()),
-                        round,
-                        true);
+        run.selected(loads, Load::text).stream()
+                .collect(Collectors.groupingBy(Load::network, LinkedHashMap::new, Collectors.toList()))
+                .forEach((network, some) -> run.attemptWithCleanup("clusters, " + network.text(), cleanup -> {
+                    SteadyClusters clusters = new SteadyClusters(network, quick ? Jvms.C1 : Jvms.packaged(), cleanup);
+                    some.forEach(load -> new Trial(run, clusters, load, quick).measure());
+                }));
+    }
+
+    private record Trial(Run run, SteadyClusters clusters, Load load, boolean quick) {
+        void measure() {
+            int rate = RATES.get(0);
+            for (SteadyContender contender : ALTERNATING) {
+                rate = warmUp(contender, rate);
+            }
+            // Reversing the order, unlike rotating it, replaces the topics only once per round.
+            List<SteadyContender> order = new ArrayList<>(ALTERNATING);
+            int rounds = 0;
+            while (rounds < run.rounds(3) && (rounds == 0 || run.hasTime())) {
+                rounds++;
+                Collections.reverse(order);
+                for (SteadyContender contender : order) {
+                    record(contender, rate, rounds);
+                }
+                run.note("after round " + rounds + ":\n" + ratios(samples()));
+            }
+            // Its process cannot outlive its topics, and would need another warm-up in each round.
+            if (!quick) {
+                clusters.with(
+                        SteadyContender.MIRROR_MAKER,
+                        load.partitions(),
+                        flow -> compile(SteadyContender.MIRROR_MAKER, flow));
+                for (int round = 1; round <= rounds; round++) {
+                    record(SteadyContender.MIRROR_MAKER, rate, round);
+                }
+            }
+            for (SteadyContender contender : SteadyContender.values()) {
+                run.attempt(load.text() + ", " + contender.text(), () -> requireUnsaturated(contender));
+            }
+        }
+
+        private Samples samples() {
+            return run.results().samplesOf(NAME).rows(load.text()::equals);
+        }
+
+        private boolean saturated(double idlePercent) {
+            return !run.results().smoke() && idlePercent < LEAST_IDLE_PERCENT;
+        }
+
+        private void requireUnsaturated(SteadyContender contender) {
+            double[] idle = samples().values(load.text(), true, Speed.quantity(contender.text(), IDLE));
+            if (idle.length > 0 && saturated(Results.median(DoubleStream.of(idle)))) {
+                throw new IllegalStateException("the machine was only " + Samples.spread(idle, 0)
+                        + " percent idle, but a valid comparison needs " + LEAST_IDLE_PERCENT
+                        + ". Stop other processes, or use more cores.");
+            }
+        }
+
+        /** Returns the highest rate up to {@code limit} at which the contender does not saturate the machine, or else the lowest. */
+        private int warmUp(SteadyContender contender, int limit) {
+            List<Integer> rates = new ArrayList<>(RATES.subList(RATES.indexOf(limit), RATES.size()));
+            clusters.with(contender, load.partitions(), flow -> {
+                compile(contender, flow);
+                while (contender.loadsDestination() && rates.size() > 1 && saturates(contender, flow, rates.get(0))) {
+                    rates.remove(0);
+                }
+            });
+            return rates.get(0);
+        }
+
+        private boolean saturates(SteadyContender contender, Flow flow, int rate) {
+            double idle = turn(flow, rate, Duration.ofSeconds(quick ? 3 : 15)).idlePercent();
+            run.note(String.format(Locale.ROOT, "%s leaves %.0f%% idle at %d records/s", contender.text(), idle, rate));
+            return saturated(idle);
+        }
+
+        /** The JVM compiles a method fully after thousands of calls, which would take too long at the measured rate. */
+        private void compile(SteadyContender contender, Flow flow) {
+            Duration step = Duration.ofSeconds(quick ? 3 : 15);
+            try (PacedProducer producer = new PacedProducer(flow.client(), Map.of(), flow.topic(), 500)) {
+                CpuTime.warmUp(run, contender.text(), quick ? step : Duration.ofMinutes(4), () -> {
+                    CpuTime cpu = CpuTime.of(flow.processes().values(), () -> producer.write(200, run.scaled(step)));
+                    producer.acknowledged().take();
+                    return cpu.compilerPercent();
+                });
+            }
+        }
+
+        private void record(SteadyContender contender, int rate, int round) {
+            // 30 s include each periodic task of a default mirror. Only the neighbour's p95 needs many records.
+            Duration length = Duration.ofSeconds(!quick ? 30 : contender.loadsDestination() ? 10 : 4);
+            clusters.with(contender, load.partitions(), flow -> {
+                Turn turn = turn(flow, rate, length);
+                run.record(load.text(), turn.quantities(contender), round, true);
+                turn.profiles().forEach((process, profile) -> run.note("  " + process + ", " + profile.text()));
+            });
+        }
+
+        private Turn turn(Flow flow, int rate, Duration length) {
+            try (PacedProducer producer = new PacedProducer(flow.client(), Map.of(), flow.topic(), load.recordBytes());
+                    PacedProducer neighbour = clusters.startNeighbour()) {
+                producer.prime();
+                flow.awaitReceived();
+                producer.jittered().keepWriting(rate);
+                run.pause(Duration.ofSeconds(quick ? 1 : 5));
+
+                // Reading the threads' times takes CPU time itself, so it stays outside the clients' measurement.
+                Map<String, ThreadTimes> before = new HashMap<>();
+                flow.processes().forEach((process, pid) -> before.put(process, ThreadTimes.of(pid)));
+                neighbour.flushAndTake();
+                producer.acknowledged().take();
+                Machine.Ticks ticks = Machine.Ticks.now();
+                long startNanos = System.nanoTime();
+                run.pause(length);
+                double perSecond = producer.acknowledged().take().length * 1e9 / (System.nanoTime() - startNanos);
+                double idle = Machine.Ticks.now().idlePercentSince(ticks);
+                double p95 = Latency.percentile(neighbour.flushAndTake(), 95);
+                Map<String, Profile> profiles = new TreeMap<>();
+                flow.processes()
+                        .forEach((process, pid) -> profiles.put(
+                                process, ThreadTimes.of(pid).since(Objects.requireNonNull(before.get(process)))));
+                return new Turn(profiles, perSecond, idle, p95, flow.lag());
             }
         }
     }
 
-    private static PacedProducer local(Run run, KafkaCluster cluster, Topics topics, List<Integer> brokers) {
-        // The last broker leads, because the first one of the destination is also a controller.
-        Topic topic = topics.create("local", 1, Run.inTurn(brokers, 1));
-        // With 1 KB, a batch holds 75 ms of records, and any slower acknowledgement builds a queue in the producer.
-        PacedProducer producer = new PacedProducer(cluster.client(), Map.of("linger.ms", 0), topic, 100);
-        run.cleanup().process(producer);
-        return producer;
-    }
+    /** @param profiles by the roles in {@link Copier} */
+    record Turn(Map<String, Profile> profiles, double perSecond, double idlePercent, double p95, long lag) {
+        Map<String, Double> quantities(SteadyContender contender) {
+            Map<String, Double> values = new LinkedHashMap<>();
+            String prefix = contender.text() + Speed.SEPARATOR;
+            values.put(prefix + RECORDS, perSecond);
+            if (profiles.containsKey(Copier.SOURCE)) {
+                values.put(prefix + SOURCE, cpu(Copier.SOURCE));
+            }
+            if (contender.loadsDestination()) {
+                values.put(prefix + DESTINATION, cpu(Copier.DESTINATION) + cpu(Copier.COPIER));
+                values.put(prefix + COPIERS, cpu(Copier.COPIER));
+                values.put(prefix + P95, p95);
+            }
+            double compiler =
+                    profiles.values().stream().mapToDouble(Profile::compiler).sum();
+            values.put(prefix + LAG, (double) lag);
+            values.put(prefix + IDLE, idlePercent);
+            values.put(prefix + CpuTime.COMPILATION, new CpuTime(cpu("") + compiler, compiler).compilerPercent());
+            return values;
+        }
 
-    /** @param cores that the full rate needs, also if this machine reached only {@code recordsPerSecond} */
-    private record Cost(CpuTime cpu, double recordsPerSecond, double cores) {}
-
-    private record Turn(Cost cost, double p99) {}
-
-    private record Contender(Copier copier, Load load, PacedProducer local) {
-        Turn turn(Run run) {
-            Cost cost = load.cost(copier.processes().values());
-            CompletableFuture<Void> writing =
-                    CompletableFuture.runAsync(() -> local.write(LOCAL_RECORDS_PER_SECOND, run.scaled(PHASE)));
-            load.stream(PHASE);
-            writing.join();
-            load.clear();
-            return new Turn(cost, Latency.of(local.acknowledged().take()).most());
+        private double cpu(String role) {
+            return profiles.entrySet().stream()
+                    .filter(process -> process.getKey().startsWith(role))
+                    .mapToDouble(process -> process.getValue().withoutCompiler())
+                    .sum();
         }
     }
 
-    /** Writes to a source topic, whose records arrive in the topic {@code replica} of {@code receiver}. */
-    private static final class Load {
-        private final Run run;
-        private final Topics source;
-        private final Topic topic;
-        private final Topics receiver;
-        private final String replica;
-        private final PacedProducer producer;
-        private long written;
+    @Override
+    public String report(Samples samples) {
+        return ratios(samples) + "\n"
+                + samples.quantityPrefixesAsRows()
+                        .table("load and contender")
+                        .value(RECORDS, 0)
+                        .value(SOURCE, 0)
+                        .value(DESTINATION, 0)
+                        .value(COPIERS, 0)
+                        .value(P95, 1)
+                        .value(LAG, 0)
+                        .value(IDLE, 0)
+                        .value(CpuTime.COMPILATION, 0);
+    }
 
-        Load(Run run, Testbed testbed, Topic topic, Topics receiver, String replica) {
-            this.run = run;
-            this.source = testbed.sourceTopics();
-            this.topic = topic;
-            this.receiver = receiver;
-            this.replica = replica;
-            producer = new PacedProducer(testbed.source().client(), PRODUCER, topic, RECORD_BYTES).likeAnApplication();
-            run.cleanup().process(producer);
-        }
+    /** @param targets by contender */
+    private record Ratio(String text, String measure, SteadyContender baseline, Map<SteadyContender, String> targets) {}
 
-        Cost cost(Collection<Long> pids) {
-            stream(LEAD_IN);
-            long before = written;
-            long startNanos = System.nanoTime();
-            CpuTime cpu = CpuTime.of(pids, () -> stream(PHASE));
-            long records = written - before;
-            return new Cost(
-                    cpu,
-                    records * 1e9 / (System.nanoTime() - startNanos),
-                    cpu.seconds() * run.scaled(RECORDS_PER_SECOND) / records);
-        }
-
-        /** Returns once the high watermarks have passed every record. */
-        void stream(Duration duration) {
-            producer.write(run.scaled(RECORDS_PER_SECOND), run.scaled(duration));
-            written += producer.acknowledged().take().length;
-            Topics.await(replica + " has every record", () -> receiver.records(replica, topic.partitions()) >= written);
-        }
-
-        void clear() {
-            source.clear(topic.name(), topic.partitions());
-            // Only MirrorMaker 2 renames topics, and it does not replicate deletions.
-            if (!replica.equals(topic.name())) {
-                receiver.clear(replica, topic.partitions());
+    private static Table ratios(Samples samples) {
+        SteadyContender mirror = SteadyContender.KMIRRORD;
+        List<Ratio> ratios = List.of(
+                new Ratio(
+                        "destination CPU",
+                        DESTINATION,
+                        SteadyContender.DIRECT,
+                        Map.of(mirror, "≤ 0.7", SteadyContender.INTERVAL_ZERO, "≤ 1.05")),
+                new Ratio("source CPU", SOURCE, SteadyContender.NO_MIRROR, Map.of(mirror, "≤ 2.0")),
+                new Ratio("source CPU", SOURCE, SteadyContender.CONSUMER, Map.of(mirror, "≤ 1.0")),
+                new Ratio("neighbour's p95", P95, SteadyContender.DIRECT, Map.of(mirror, "≤ 1.0")));
+        List<String> loads = samples.all().stream().map(Sample::row).distinct().toList();
+        Table table = new Table("ratio");
+        for (SteadyContender contender : List.of(mirror, SteadyContender.INTERVAL_ZERO, SteadyContender.MIRROR_MAKER)) {
+            for (Ratio ratio : ratios) {
+                String row = contender.text() + ": " + ratio.text() + " ÷ "
+                        + ratio.baseline().text();
+                for (String load : loads) {
+                    double[] values = samples.ratios(
+                            load,
+                            true,
+                            Speed.quantity(contender.text(), ratio.measure()),
+                            Speed.quantity(ratio.baseline().text(), ratio.measure()));
+                    if (values.length > 0) {
+                        table.put(row, "target", ratio.targets().getOrDefault(contender, "none"))
+                                .put(row, load, Samples.spread(values, 2));
+                    }
+                }
             }
         }
+        return table;
     }
 }

@@ -28,10 +28,11 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * A destination with one broker and daemon per replica, and a source with one more broker. All topics are led by broker {@link #LEADER} of the
+ * A destination with one broker and daemon per replica, and a source that by default has one more broker. All topics are led by broker {@link #LEADER} of the
  * source; every copier, including the other source brokers, uses a listener that is behind the network to be measured.
  *
  * @param far settings of Kafka's clients for that listener
+ * @param direct settings of a destination client, with TLS if the destination replicates over TLS
  * @param relay carries all traffic of that listener, if the network has one
  */
 record Testbed(
@@ -41,6 +42,7 @@ record Testbed(
         Topics destinationTopics,
         Daemons daemons,
         Map<String, String> far,
+        Map<String, Object> direct,
         Optional<FaultLink> relay) {
     static final int LEADER = 1;
 
@@ -56,7 +58,18 @@ record Testbed(
     /** @param properties for the brokers of both clusters */
     static Testbed start(
             Network network, int replicas, Jvms jvms, Map<String, String> properties, Path dir, Cleanup cleanup) {
-        var ports = FreePorts.pick(1 + replicas, new Random());
+        return start(network, 1 + replicas, replicas, jvms, properties, dir, cleanup);
+    }
+
+    static Testbed start(
+            Network network,
+            int sourceBrokers,
+            int replicas,
+            Jvms jvms,
+            Map<String, String> properties,
+            Path dir,
+            Cleanup cleanup) {
+        var ports = FreePorts.pick(sourceBrokers, new Random());
         var reachable = ports.get(0);
         Optional<FaultLink> relay = Optional.empty();
         if (network.relayed()) {
@@ -67,26 +80,29 @@ record Testbed(
             relay = Optional.of(link);
         }
         var far = new HashMap<>(Map.of("bootstrap.servers", "127.0.0.1:" + reachable));
-        KafkaClusterBuilder source = builder("source", dir, cleanup).brokers(1 + replicas);
+        KafkaClusterBuilder source = builder("source", dir, cleanup).brokers(sourceBrokers);
         replicateOver(
                 source,
                 network,
                 ports,
                 Stream.concat(Stream.of(reachable), ports.stream().skip(1)).toList());
         KafkaClusterBuilder brokers = builder("destination", dir, cleanup).brokers(replicas);
+        Map<String, Object> direct = new HashMap<>();
         if (network.tls()) {
             var authority = CertificateAuthority.create(dir.resolve("certificates"));
             Path keyStore = authority.issue("broker", "ip:127.0.0.1").keyStore();
             encrypt(source, authority, keyStore);
+            far.put("security.protocol", "SSL");
+            far.put("ssl.truststore.type", "PEM");
+            far.put("ssl.truststore.location", authority.trustPem().toString());
             if (replicas > 1) {
                 // Each byte of a mirror must be encrypted as often as each byte of the followers.
                 List<Integer> own = FreePorts.pick(replicas, new Random());
                 replicateOver(brokers, network, own, own);
                 encrypt(brokers, authority, keyStore);
+                direct.putAll(far);
+                direct.put("bootstrap.servers", "127.0.0.1:" + own.get(0));
             }
-            far.put("security.protocol", "SSL");
-            far.put("ssl.truststore.type", "PEM");
-            far.put("ssl.truststore.location", authority.trustPem().toString());
         }
         jvms.brokers().forEach(source::jvmOption);
         jvms.brokers().forEach(brokers::jvmOption);
@@ -105,6 +121,7 @@ record Testbed(
                 destinationTopics,
                 destination.daemons().start(),
                 far,
+                direct.isEmpty() ? destination.cluster().client() : direct,
                 relay);
     }
 

@@ -75,23 +75,20 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
         Collections.reverse(groups);
         for (List<Case> some : groups) {
             Network network = some.get(0).network();
-            run.attempt("clusters, " + network.text(), () -> measure(run, network, some));
+            run.attemptWithCleanup("clusters, " + network.text(), cleanup -> measure(run, cleanup, network, some));
         }
     }
 
-    private void measure(Run run, Network network, List<Case> some) {
-        try (Cleanup cleanup = new Cleanup()) {
-            run.cleanup().process(cleanup);
-            Testbed testbed = Testbed.start(network, 1, Run.folder(cleanup), cleanup);
-            Map<Network, Copier> mirrors = some.stream()
-                    .map(Case::network)
-                    .distinct()
-                    .collect(Collectors.toMap(each -> each, each -> Kmirrord.create(testbed, each)));
-            Session session = new Session(run, testbed, mirrors, quick);
-            grouped(some, Case::topic)
-                    .forEach((topic, alike) ->
-                            run.attempt(topic, () -> session.measure(alike, alike.contains(some.get(0)))));
-        }
+    private void measure(Run run, Cleanup cleanup, Network network, List<Case> some) {
+        Testbed testbed = Testbed.start(network, 1, Run.folder(cleanup), cleanup);
+        Map<Network, Copier> mirrors = some.stream()
+                .map(Case::network)
+                .distinct()
+                .collect(Collectors.toMap(each -> each, each -> Kmirrord.create(testbed, each)));
+        Session session = new Session(run, testbed, mirrors, quick);
+        grouped(some, Case::topic)
+                .forEach((topic, alike) ->
+                        run.attempt(topic, () -> session.measure(alike, alike.contains(some.get(0)))));
     }
 
     private static <K> Map<K, List<Case>> grouped(List<Case> cases, Function<Case, K> key) {
@@ -211,10 +208,7 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
                 table.put(DISTANCE_RATIO + partitions, column, againstRelayed(samples, warm, partitions));
             }
         }
-        return table.put(SPEED_RATIO, "target", "≥ 1.3")
-                .put(COST_RATIO, "target", "≤ 1.0")
-                .put(DISTANCE_RATIO + 1, "target", "≥ 0.9")
-                .put(DISTANCE_RATIO + 4, "target", "≥ 0.9");
+        return table.put(DISTANCE_RATIO + 1, "target", "≥ 0.9").put(DISTANCE_RATIO + 4, "target", "≥ 0.9");
     }
 
     private static String againstFollower(Samples samples, boolean warm, String measure) {

@@ -2,6 +2,7 @@
 package io.kmirrord.lab.bench;
 
 import io.kmirrord.testkit.cluster.KafkaCluster;
+import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,7 +20,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -28,9 +29,11 @@ final class Topics implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(5);
 
     private final Admin admin;
+    private final List<Integer> allBrokers;
 
     Topics(KafkaCluster cluster) {
         admin = cluster.admin();
+        allBrokers = cluster.brokers().stream().map(KafkaNode::id).toList();
     }
 
     /** Creates a topic whose partitions all have one replica, on the same broker. */
@@ -40,12 +43,31 @@ final class Topics implements AutoCloseable {
 
     /** Creates a topic whose partitions all have their replicas on the same brokers. */
     Topic create(String name, int partitions, List<Integer> brokers) {
-        Map<Integer, List<Integer>> replicas = IntStream.range(0, partitions)
-                .boxed()
-                .collect(Collectors.toMap(partition -> partition, partition -> brokers));
+        return create(name, partitions, partition -> brokers);
+    }
+
+    private Topic create(String name, int partitions, Function<Integer, List<Integer>> brokers) {
+        Map<Integer, List<Integer>> replicas =
+                IntStream.range(0, partitions).boxed().collect(Collectors.toMap(partition -> partition, brokers));
         result(admin.createTopics(List.of(new NewTopic(name, replicas))).all());
         await(name + " is served", () -> records(name, partitions) == 0);
         return new Topic(name, partitions, 0, 0);
+    }
+
+    /** Creates a topic whose partitions are led by all brokers in turn. */
+    Topic spread(String name, int partitions, int replicas) {
+        return create(
+                name, partitions, partition -> Run.inTurn(allBrokers, partition).subList(0, replicas));
+    }
+
+    /** Waits until every replica of a topic is in sync. */
+    void awaitInSync(String name) {
+        await(
+                "all replicas of " + name + " are in sync",
+                () -> result(admin.describeTopics(List.of(name)).allTopicNames()).values().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .allMatch(partition ->
+                                partition.isr().size() == partition.replicas().size()));
     }
 
     /** Removes topics by their names, and waits until they are gone. */
@@ -80,16 +102,6 @@ final class Topics implements AutoCloseable {
                                 .sum())
                 .toCompletableFuture()
                 .join();
-    }
-
-    /** Deletes all records of a topic. */
-    void clear(String name, int partitions) {
-        result(admin.deleteRecords(IntStream.range(0, partitions)
-                        .boxed()
-                        .collect(Collectors.toMap(
-                                partition -> new TopicPartition(name, partition),
-                                partition -> RecordsToDelete.beforeOffset(-1))))
-                .all());
     }
 
     /** Returns the size of the logs of a topic on these brokers together. */

@@ -3,7 +3,6 @@ package io.kmirrord.lab.bench;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -20,35 +19,6 @@ final class Usage {
                 .flatMap(handle -> handle.info().totalCpuDuration())
                 .map(duration -> duration.toNanos() / NANOS)
                 .orElseThrow(() -> new IllegalStateException("process " + pid + " has ended"));
-    }
-
-    /** Returns the CPU time of the JIT compilers of a JVM. With {@code -XX:CICompilerCount=2}, their threads never end. */
-    static double compilerSeconds(long pid) {
-        double nanos = 0;
-        try (DirectoryStream<Path> threads = Files.newDirectoryStream(file(pid, "task"))) {
-            for (Path thread : threads) {
-                nanos += compilerNanos(thread);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the threads of process " + pid, e);
-        }
-        return nanos / NANOS;
-    }
-
-    private static long compilerNanos(Path thread) throws IOException {
-        try {
-            return Files.readAllLines(thread.resolve("comm")).get(0).contains(" CompilerThre")
-                    ? Long.parseLong(Files.readAllLines(thread.resolve("schedstat"))
-                            .get(0)
-                            .split(" ", -1)[0])
-                    : 0;
-        } catch (IOException e) {
-            if (Files.exists(thread)) {
-                throw e;
-            }
-            // The thread has ended since it was listed.
-            return 0;
-        }
     }
 
     /** Has Linux count the peak memory of a process anew. */
@@ -73,7 +43,7 @@ final class Usage {
         }
     }
 
-    private static Path file(long pid, String name) {
+    static Path file(long pid, String name) {
         return Path.of("/proc", Long.toString(pid), name);
     }
 }

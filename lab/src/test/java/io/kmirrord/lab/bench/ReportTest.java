@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -41,7 +42,7 @@ final class ReportTest {
     Path dir;
 
     private static Results results(String machine, List<String> failures, List<Sample> samples) {
-        return new Results(machine, "2026-12-24", List.of(), List.of(), failures, samples);
+        return new Results(machine, "2026-12-24", List.of(), List.of(), failures, samples, false);
     }
 
     private static Speed speed(double rate, double cpu) {
@@ -77,10 +78,48 @@ final class ReportTest {
     @Test
     void ratiosCompareWithAFollowerAndWithoutDistance() {
         assertThat(new Report(RESULTS).tables())
-                .contains("| throughput ÷ follower | 0.50 (n=1) | 1.50 (1.00–2.00, n=2) | ≥ 1.3 |")
-                .contains("follower's broker | 3.00 (n=1) | 0.75 (0.50–1.00, n=2) | ≤ 1.0 |")
+                .contains("| throughput ÷ follower | 0.50 (n=1) | 1.50 (1.00–2.00, n=2) |  |")
+                .contains("follower's broker | 3.00 (n=1) | 0.75 (0.50–1.00, n=2) |  |")
                 .contains("partitions: 1 |  |  |")
                 .contains("partitions: 4 |  | 0.75 (n=1) |");
+    }
+
+    @Test
+    void aBaselineIsComparedByTheWarmMediansThatBothRunsHave() {
+        Results baseline = results("old host", List.of(), copy(NEAR, Kmirrord.NAME, 9, 150, 2));
+        Results cold = results("old host", List.of(), copy(NEAR, Kmirrord.NAME, 0, 150, 2));
+
+        assertThat(new Report(RESULTS).against(baseline))
+                .contains("old host", "kmirrord: MB/s | 120.00 (100.00–300.00, n=3) | 150.00 (n=1) | 0.80 |")
+                .doesNotContain(Follower.NAME);
+        assertThat(new Report(RESULTS).against(cold)).contains("no warm measurement in common");
+    }
+
+    private static List<Sample> steady(SteadyContender contender, double p95, Map<String, Double> cpu) {
+        Map<String, ThreadTimes.Profile> profiles = new HashMap<>();
+        cpu.forEach((process, time) ->
+                profiles.put(process, new ThreadTimes.Profile(Map.of("work", time, ThreadTimes.COMPILER, 500.0))));
+        return Sample.of(
+                SteadyCost.NAME, "load", new SteadyCost.Turn(profiles, 50, 40, p95, 0).quantities(contender), 1, true);
+    }
+
+    @Test
+    void aSteadyMirrorIsChargedForItsDaemonsButNotForCompilation() {
+        List<Sample> samples = new ArrayList<>(steady(SteadyContender.DIRECT, 10, Map.of(Copier.DESTINATION, 200.0)));
+        samples.addAll(steady(SteadyContender.NO_MIRROR, 1, Map.of(Copier.SOURCE, 10.0)));
+        samples.addAll(steady(SteadyContender.CONSUMER, 1, Map.of(Copier.SOURCE, 60.0)));
+        samples.addAll(steady(
+                SteadyContender.KMIRRORD,
+                12,
+                Map.of(Copier.SOURCE, 30.0, Copier.DESTINATION, 100.0, Copier.numbered(Copier.COPIER, 2), 50.0)));
+
+        assertThat(new SteadyCost(false).report(new Samples(samples)))
+                .contains(
+                        "| kmirrord: destination CPU ÷ direct | ≤ 0.7 | 0.75 (n=1) |",
+                        "| kmirrord: source CPU ÷ no mirror | ≤ 2.0 | 3.00 (n=1) |",
+                        "| kmirrord: source CPU ÷ consumer | ≤ 1.0 | 0.50 (n=1) |",
+                        "| kmirrord: neighbour's p95 ÷ direct | ≤ 1.0 | 1.20 (n=1) |")
+                .doesNotContain(MirrorMaker.NAME);
     }
 
     @Test
@@ -183,7 +222,7 @@ final class ReportTest {
         List<Sample> samples = Benchmarks.all().stream()
                 .map(benchmark -> new Sample(benchmark.name(), "row", "quantity", 1, true, 1))
                 .toList();
-        new Report(new Results("one host", "2026-12-26", List.of(), List.of(), List.of(), samples)).writeTo(dir);
+        new Report(new Results("one host", "2026-12-26", List.of(), List.of(), List.of(), samples, false)).writeTo(dir);
         assertThat(page).content().containsOnlyOnce("one host");
     }
 
@@ -210,7 +249,13 @@ final class ReportTest {
         for (Benchmark benchmark : Benchmarks.all()) {
             List<Sample> samples = List.of(new Sample(benchmark.name(), "row", "quantity", 1, true, 1));
             new Report(new Results(
-                            "host of " + benchmark.name(), "2026-12-26", List.of(), List.of(), List.of(), samples))
+                            "host of " + benchmark.name(),
+                            "2026-12-26",
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            samples,
+                            false))
                     .writeTo(dir);
             assertThat(page).content().contains("host of " + benchmark.name());
         }

@@ -10,6 +10,7 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,12 +39,16 @@ final class RunTest {
         }
     }
 
-    private Results execute(Duration budget, Consumer<Run> script) throws IOException {
+    private Journal journal() {
         PrintWriter out = new PrintWriter(Writer.nullWriter());
-        Results results =
-                new Results("m", "d", new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        Journal journal = new Journal(new Console(out, out), dir.resolve("bench.json"), results);
-        Run.execute(new Scripted(budget, script), journal, new Run.Size(OptionalInt.empty(), 1, 1));
+        Results results = new Results(
+                "m", "d", new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), false);
+        return new Journal(new Console(out, out), dir.resolve("bench.json"), results);
+    }
+
+    private Results execute(Duration budget, Consumer<Run> script) throws IOException {
+        Journal journal = journal();
+        Run.execute(new Scripted(budget, script), journal, new Run.Size(OptionalInt.empty(), 1, 1, "TLS"));
         return Journal.read(journal.file());
     }
 
@@ -66,6 +71,37 @@ final class RunTest {
                                 .contains("NaN"),
                         failure -> assertThat(failure).startsWith("scripted: ").contains("broken"));
         assertThat(stopped).isTrue();
+    }
+
+    @Test
+    void aBenchmarkWaitsUntilTheMachineIsIdle() {
+        List<Double> idle = new ArrayList<>(List.of(0.0, 89.9, 90.0));
+
+        assertThat(Machine.awaitIdle("b", journal(), Duration.ofHours(1), () -> idle.remove(0)))
+                .isTrue();
+        assertThat(idle).isEmpty();
+    }
+
+    @Test
+    void aMachineThatStaysBusyIsAFailure() throws IOException {
+        Journal journal = journal();
+
+        assertThat(Machine.awaitIdle("b", journal, Duration.ZERO, () -> 50)).isFalse();
+        assertThat(Journal.read(journal.file()).failures())
+                .singleElement()
+                .asString()
+                .contains("90% idle", "--smoke");
+    }
+
+    @Test
+    void casesAreSelectedByPartOfTheirName() throws IOException {
+        Results results = execute(Duration.ofHours(1), run -> {
+            run.selected(List.of("a", "a, TLS"), name -> name).forEach(row -> run.record(row, "quantity", 1, true, 5));
+            run.selected(List.of("b", "c"), name -> name);
+        });
+
+        assertThat(results.samples()).extracting(Sample::row).containsExactly("a, TLS");
+        assertThat(results.failures()).singleElement().asString().contains("--case TLS", "b; c");
     }
 
     @Test
