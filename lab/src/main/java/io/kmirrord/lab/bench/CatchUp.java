@@ -72,8 +72,9 @@ final class CatchUp implements Benchmark {
     }
 
     private static void measure(Run run, Cleanup cleanup, Shape shape) {
+        Jvms jvms = run.results().smoke() ? Jvms.C1 : Jvms.SMALL;
         Testbed testbed =
-                Testbed.start(Network.NEAR, 1, shape.replicas(), Jvms.SMALL, Map.of(), Run.folder(cleanup), cleanup);
+                Testbed.start(Network.NEAR, 1, shape.replicas(), jvms, Map.of(), Run.folder(cleanup), cleanup);
         Topic other = testbed.destinationTopics().spread("other", shape.partitions(), shape.replicas());
         PacedProducer producer =
                 new PacedProducer(testbed.destination().client(), Map.of("linger.ms", 0), other, 1_000);

@@ -21,6 +21,7 @@ final class SteadyClusters {
 
     private final Testbed testbed;
     private final Network network;
+    private final Jvms jvms;
     private final Cleanup cleanup;
     private final Topics source;
     private final Topics destination;
@@ -64,6 +65,7 @@ final class SteadyClusters {
 
     SteadyClusters(Network network, Jvms jvms, Cleanup cleanup) {
         this.network = network;
+        this.jvms = jvms;
         this.cleanup = cleanup;
         testbed = Testbed.start(network, 1, REPLICAS, jvms, Map.of(), Run.folder(cleanup), cleanup);
         source = testbed.sourceTopics();
@@ -136,7 +138,7 @@ final class SteadyClusters {
         if (owner == SteadyContender.MIRROR_MAKER) {
             Map<String, String> settings = new HashMap<>(Map.of("replication.factor", Integer.toString(REPLICAS)));
             testbed.direct().forEach((key, value) -> settings.put("destination." + key, value.toString()));
-            MirrorMaker maker = new MirrorMaker(testbed, "steady" + created, settings, Jvms.KAFKA);
+            MirrorMaker maker = new MirrorMaker(testbed, "steady" + created, settings, jvms.brokers());
             maker.start(topic);
             cleanup.process(maker::stop);
             return new Setup(owner, topic, maker.nameOfCopy(topic), maker);

@@ -64,7 +64,8 @@ record SteadyCost(boolean quick) implements Benchmark {
         run.selected(loads, Load::text).stream()
                 .collect(Collectors.groupingBy(Load::network, LinkedHashMap::new, Collectors.toList()))
                 .forEach((network, some) -> run.attemptWithCleanup("clusters, " + network.text(), cleanup -> {
-                    SteadyClusters clusters = new SteadyClusters(network, quick ? Jvms.C1 : Jvms.packaged(), cleanup);
+                    SteadyClusters clusters = new SteadyClusters(
+                            network, quick || run.results().smoke() ? Jvms.C1 : Jvms.packaged(), cleanup);
                     some.forEach(load -> new Trial(run, clusters, load, quick).measure());
                 }));
     }
