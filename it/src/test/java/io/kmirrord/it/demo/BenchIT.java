@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.it.fixture.Console;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +45,7 @@ final class BenchIT {
         "busy-partitions, 'daemon start, 2,500 partitions, warm'"
     })
     void aBenchmarkFillsEveryCellOfItsRow(String name, String row) throws Exception {
-        requireRow(row, "--only=" + name, "--case=");
+        requireRow(row, "--only=" + name);
     }
 
     @ParameterizedTest
@@ -56,9 +57,9 @@ final class BenchIT {
         requireRow(row, "--only=" + name, "--case=" + selected);
     }
 
-    private void requireRow(String row, String benchmark, String cases) {
-        Console bench = Console.run(
-                "bench", benchmark, cases, "--rounds=1", "--scale=0.05", "--json=" + dir.resolve("bench.json"));
+    private void requireRow(String row, String... selection) {
+        Stream<String> small = Stream.of("bench", "--rounds=1", "--scale=0.05", "--json=" + dir.resolve("bench.json"));
+        Console bench = Console.run(Stream.concat(small, Stream.of(selection)).toArray(String[]::new));
 
         assertThat(bench.exitCode()).as(bench.err()).isEqualTo(0);
         assertThat(bench.out().lines())

@@ -25,12 +25,19 @@ final class CatchUp implements Benchmark {
     private static final String SPEED = "catch-up, MB/s";
 
     /** Each write to three replicas wakes all brokers, so the higher rate would leave the catch-up little CPU time. */
-    private static final List<Shape> SHAPES =
-            List.of(new Shape("one replica", 1, 4, 1_000, 4, 3_000), new Shape("three replicas", 3, 6, 100, 10, 1_000));
+    private static final List<Shape> SHAPES = List.of(
+            new Shape("one replica", 1, 4, 1_000, 4, 3_000, 20),
+            new Shape("three replicas", 3, 6, 100, 10, 1_000, 120));
 
     /** @param leastRecords of each p99 during catch-ups */
     private record Shape(
-            String text, int replicas, int partitions, int perSecond, int secondsBefore, int leastRecords) {
+            String text,
+            int replicas,
+            int partitions,
+            int perSecond,
+            int secondsBefore,
+            int leastRecords,
+            int longestSeconds) {
         String row(boolean yields) {
             return "`" + SETTING + yields + "`" + (replicas == 1 ? "" : ", " + text);
         }
@@ -122,7 +129,7 @@ final class CatchUp implements Benchmark {
                 Topics.await("the catch-up starts", () -> mirror.copied(topic) > 0);
                 Speed.Sample first = Speed.Sample.of(mirror, topic);
                 producer.acknowledged().take();
-                Poll.until(Duration.ofSeconds(20), () -> mirror.copied(topic) >= 1);
+                Poll.until(Duration.ofSeconds(shape.longestSeconds()), () -> mirror.copied(topic) >= 1);
                 Speed.Sample last = Speed.Sample.of(mirror, topic);
                 double megabytes = (last.copied() - first.copied()) * topic.bytes() / 1e6;
                 return new Window(List.of(producer.flushAndTake()), megabytes, last.seconds() - first.seconds());

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -24,9 +25,9 @@ import java.util.stream.Stream;
  */
 record SteadyCost(boolean quick) implements Benchmark {
     static final String NAME = "steady";
-    static final String SOURCE = "source, ms/s";
-    static final String DESTINATION = "destination, ms/s";
-    static final String P95 = "neighbour's p95, ms";
+    private static final String SOURCE = "source, ms/s";
+    private static final String DESTINATION = "destination, ms/s";
+    private static final String P95 = "neighbour's p95, ms";
     private static final String COPIERS = "of which copiers";
     private static final String RECORDS = "records/s";
     private static final String LAG = "lag, records";
@@ -97,26 +98,18 @@ record SteadyCost(boolean quick) implements Benchmark {
                     record(SteadyContender.MIRROR_MAKER, rate, round);
                 }
             }
-            for (SteadyContender contender : SteadyContender.values()) {
-                run.attempt(load.text() + ", " + contender.text(), () -> requireUnsaturated(contender));
+            if (!run.results().smoke()) {
+                int offered = rate;
+                for (SteadyContender contender : SteadyContender.values()) {
+                    run.attempt(
+                            load.text() + ", " + contender.text(),
+                            () -> requireValid(samples(), load.text(), contender, offered));
+                }
             }
         }
 
         private Samples samples() {
             return run.results().samplesOf(NAME).rows(load.text()::equals);
-        }
-
-        private boolean saturated(double idlePercent) {
-            return !run.results().smoke() && idlePercent < LEAST_IDLE_PERCENT;
-        }
-
-        private void requireUnsaturated(SteadyContender contender) {
-            double[] idle = samples().values(load.text(), true, Speed.quantity(contender.text(), IDLE));
-            if (idle.length > 0 && saturated(Results.median(DoubleStream.of(idle)))) {
-                throw new IllegalStateException("the machine was only " + Samples.spread(idle, 0)
-                        + " percent idle, but a valid comparison needs " + LEAST_IDLE_PERCENT
-                        + ". Stop other processes, or use more cores.");
-            }
         }
 
         /** Returns the highest rate up to {@code limit} at which the contender does not saturate the machine, or else the lowest. */
@@ -134,7 +127,7 @@ record SteadyCost(boolean quick) implements Benchmark {
         private boolean saturates(SteadyContender contender, Flow flow, int rate) {
             double idle = turn(flow, rate, Duration.ofSeconds(quick ? 3 : 15)).idlePercent();
             run.note(String.format(Locale.ROOT, "%s leaves %.0f%% idle at %d records/s", contender.text(), idle, rate));
-            return saturated(idle);
+            return !run.results().smoke() && idle < LEAST_IDLE_PERCENT;
         }
 
         /** The JVM compiles a method fully after thousands of calls, which would take too long at the measured rate. */
@@ -184,6 +177,26 @@ record SteadyCost(boolean quick) implements Benchmark {
                                 process, ThreadTimes.of(pid).since(Objects.requireNonNull(before.get(process)))));
                 return new Turn(profiles, perSecond, idle, p95, flow.lag());
             }
+        }
+    }
+
+    /** A contender that falls behind would look cheap. One that was not measured passes. */
+    static void requireValid(Samples samples, String load, SteadyContender contender, int rate) {
+        ToDoubleFunction<String> median = measure ->
+                Results.median(DoubleStream.of(samples.values(load, true, Speed.quantity(contender.text(), measure))));
+        double idle = median.applyAsDouble(IDLE);
+        double perSecond = median.applyAsDouble(RECORDS);
+        double lag = median.applyAsDouble(LAG);
+        if (idle < LEAST_IDLE_PERCENT || perSecond < 0.9 * rate || lag > rate) {
+            throw new IllegalStateException(String.format(
+                    Locale.ROOT,
+                    "%.0f%% idle, %.0f of %d records/s and a lag of %.0f records, but a valid comparison needs %d%% idle,"
+                            + " 90%% of the rate and at most a second of lag. Stop other processes, or use more cores.",
+                    idle,
+                    perSecond,
+                    rate,
+                    lag,
+                    LEAST_IDLE_PERCENT));
         }
     }
 

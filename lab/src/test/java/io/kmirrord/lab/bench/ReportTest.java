@@ -2,6 +2,7 @@
 package io.kmirrord.lab.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.lab.bench.Results.Copy;
@@ -120,6 +121,23 @@ final class ReportTest {
                         "| kmirrord: source CPU ÷ consumer | ≤ 1.0 | 0.50 (n=1) |",
                         "| kmirrord: neighbour's p95 ÷ direct | ≤ 1.0 | 1.20 (n=1) |")
                 .doesNotContain(MirrorMaker.NAME);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"45, 25, 50, true", "44, 25, 50, false", "45, 24, 50, false", "45, 25, 51, false"})
+    void aSteadyContenderMustKeepUpWithSpareCpuTime(double perSecond, double idle, long lag, boolean valid) {
+        SteadyCost.Turn turn = new SteadyCost.Turn(Map.of(), perSecond, idle, 1, lag);
+        Samples samples =
+                new Samples(Sample.of(SteadyCost.NAME, "load", turn.quantities(SteadyContender.KMIRRORD), 1, true));
+
+        Throwable failure = catchThrowable(() -> Stream.of(SteadyContender.values())
+                .forEach(contender -> SteadyCost.requireValid(samples, "load", contender, 50)));
+
+        if (valid) {
+            assertThat(failure).isNull();
+        } else {
+            assertThat(failure).hasMessageContaining("of 50 records/s");
+        }
     }
 
     @Test
