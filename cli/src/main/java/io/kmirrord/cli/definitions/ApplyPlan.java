@@ -7,6 +7,7 @@ import io.kmirrord.cli.plan.PatternEdit;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.StateView;
@@ -35,7 +36,11 @@ public record ApplyPlan(MirrorDefinition wanted) {
         if (policy == null || policy.equals(present)) {
             return plan;
         }
+        RpoPolicies.requireSize(mirror, present, policy);
         boolean alone = plan.steps().isEmpty();
+        if (alone) {
+            StateQuota.of(view, mirror, stamp.nowMs()).require();
+        }
         return new Plan(
                 append(
                         plan.steps(),

@@ -6,6 +6,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.PrefixedPatterns;
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.RpoPolicy;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,7 +28,27 @@ public final class RpoPolicies {
 
     private static final String ALL = ".*";
 
+    /** Enough for a rule for each of {@link Limit#MAX_TOPICS} topics, and for a reversal that joins two policies in one record. */
+    private static final int MAX_BYTES = 400_000;
+
     private RpoPolicies() {}
+
+    /** Throws BAD_SETTINGS if a mirror's policy would grow beyond its limit. One that is already stored stays valid. */
+    public static void requireSize(String mirror, RpoPolicy present, RpoPolicy next) {
+        long bytes = RecordSize.of(next.record(mirror));
+        boolean grows = next.rules().size() > present.rules().size()
+                || !patterns(present).containsAll(patterns(next));
+        if (bytes > MAX_BYTES && grows) {
+            throw CliError.BAD_SETTINGS.withRemedy(
+                    "replace the rules for single topics with patterns",
+                    mirror,
+                    " its RPO policy would take " + bytes + " bytes; accepted: up to " + MAX_BYTES);
+        }
+    }
+
+    private static Set<String> patterns(RpoPolicy policy) {
+        return policy.rules().stream().map(Rule::pattern).collect(Collectors.toSet());
+    }
 
     /**
      * Returns a rule for all topics.

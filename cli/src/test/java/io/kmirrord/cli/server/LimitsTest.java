@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.fake.Surveys;
+import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.cli.request.Field;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
@@ -37,10 +40,16 @@ final class LimitsTest extends ApiFixture {
                 .forEach(revision -> cluster.state.seed(new StateRecord(
                         new RecordKey.Mirror("west", revision, "old"),
                         new RecordValue.Mirror(
-                                Map.of("source.profile", "west", "retry.max.attempts", ZEROS),
+                                Map.of(
+                                        "source.profile",
+                                        "west",
+                                        "consistent.failover",
+                                        "true",
+                                        "retry.max.attempts",
+                                        ZEROS),
                                 List.of("orders", "sal.*"),
                                 List.of(),
-                                null,
+                                "west-id",
                                 0,
                                 false,
                                 nowMs))));
@@ -216,5 +225,88 @@ final class LimitsTest extends ApiFixture {
                 .isEqualTo(202);
         run("owner", failover + "'offsetGap':0}", "all");
         assertThat(desired("salaries")).isEqualTo(Desired.STOPPED);
+    }
+
+    @Test
+    void aConsistentDrillCountsButAConsistentFailoverDoesNot() {
+        Surveys.coordinate(cluster);
+        stored(35);
+        String failover = "failover west --consistent --yes --timeout 1ms";
+
+        assertThat(cluster.run((failover + " --drill").split(" ", -1)).err()).contains("KM2072");
+        assertThat(cluster.state.written()).isEmpty();
+        assertThat(cluster.run(failover.split(" ", -1)).err()).contains("waiting for the mirror's coordinator");
+    }
+
+    private String rpo(Path dir, String arguments) throws IOException {
+        FakeCluster source = new FakeCluster();
+        source.state.clusterId("west-id");
+        source.topics.putAll(cluster.topics);
+        cluster.connectTo("w:9092", source);
+        cluster.type("no");
+        Path file = Files.writeString(
+                dir.resolve("clusters"), "east.bootstrap.servers=e:9092\nwest.bootstrap.servers=w:9092\n");
+        return cluster.runIn(
+                        Map.of("MIRRORCTL_CLUSTERS", file.toString()),
+                        ("--cluster east rpo set west " + arguments).split(" ", -1))
+                .err();
+    }
+
+    private String applyPolicy(Path dir, int rules) throws IOException {
+        Path file = Files.writeString(
+                dir.resolve("mirrors.yaml"),
+                "mirrors:\n  west:\n    source: west\n    rpo: [" + names(rules, "{topics: t%0200d, max: 60s}")
+                        + "]\n");
+        return cluster.run("apply", "-f", file.toString()).err();
+    }
+
+    @Test
+    void anRpoPolicyIsBoundedWhicheverWayItIsWritten(@TempDir Path dir) throws IOException {
+        stored(1);
+        assertThat(applyPolicy(dir, 2_000)).contains("its RPO policy would take", "400000");
+        assertThat(rpo(dir, "--max 60s --topics " + names(500, "orders|t%0900d")))
+                .contains("its RPO policy would take");
+        assertThat(cluster.state.written()).isEmpty();
+    }
+
+    @Test
+    void anExceededQuotaDelaysAnRpoLimitUnlessItIsRaised(@TempDir Path dir) throws IOException {
+        stored(35);
+        cluster.state.seed(new StateRecord(
+                new RecordKey.RpoLimit("west", "orders"),
+                new RpoLimit(Samples.id("orders"), Samples.GENERATION, 1, 60_000, 0, true)));
+
+        assertThat(applyPolicy(dir, 1)).contains("exceeded its quota");
+        assertThat(rpo(dir, "--max 30s")).contains("KM2072");
+        assertThat(rpo(dir, "--max 90s")).as("reaches the confirmation").contains("KM2025");
+    }
+
+    @Test
+    void anImportRestoresTheDefinitionWithoutItsBacklog(@TempDir Path dir) {
+        stored(20);
+        String file = dir.resolve("state").toString();
+        assertThat(cluster.run("state", "export", file).exitCode()).isZero();
+        FakeCluster restored = new FakeCluster();
+
+        assertThat(restored.run("state", "import", file).exitCode()).isZero();
+        assertThat(List.of("west", "merger"))
+                .allSatisfy(mirror -> assertThat(restored.state.view().mirror(mirror))
+                        .isEqualTo(cluster.state.view().mirror(mirror)));
+        assertThat(restored.state.view().revision("west")).isEqualTo(21);
+        assertThat(StateQuota.of(restored.state.view(), "west", nowMs).backlog())
+                .isLessThan(2_000_000);
+    }
+
+    @Test
+    void anImportWithAnOversizedRecordWritesNothing(@TempDir Path dir) throws IOException {
+        stored(1);
+        Path file = dir.resolve("state");
+        assertThat(cluster.run("state", "export", file.toString()).exitCode()).isZero();
+        Files.writeString(file, Files.readString(file).replace(ZEROS, ZEROS.repeat(4)));
+        FakeCluster restored = new FakeCluster();
+
+        assertThat(restored.run("state", "import", file.toString()).err())
+                .contains("KM2017", "of the export", "up to 900000");
+        assertThat(restored.state.written()).isEmpty();
     }
 }

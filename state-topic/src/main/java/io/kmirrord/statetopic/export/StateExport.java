@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.export;
 
+import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -22,7 +23,13 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 
@@ -34,6 +41,9 @@ import org.apache.kafka.common.Uuid;
  */
 public final class StateExport {
     private static final int RECORDS_PER_WRITE = 500;
+
+    /** For each mirror. A quarter of its quota, so that its team can still change it after an import. */
+    private static final long DEFINITION_BYTES = 2_000_000;
 
     private StateExport() {}
 
@@ -133,6 +143,38 @@ public final class StateExport {
         return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)).thenApply(done -> records.size());
     }
 
+    /** The writer would reject the record only after others were written. */
+    private static StateRecord withinLimit(StateRecord record) throws IOException {
+        long bytes = RecordSize.of(RecordSize.fitted(record));
+        if (bytes > RecordSize.MAX_BYTES) {
+            throw new IOException("the record has " + bytes + " bytes; accepted: up to " + RecordSize.MAX_BYTES);
+        }
+        return record;
+    }
+
+    /** Leaves out each mirror's oldest replaced definitions. They have no effect, but every reader would hold them until the cleanup. */
+    private static List<StateRecord> withoutBacklog(List<StateRecord> records) {
+        Map<RecordKey.Mirror, Long> newestFirst = new TreeMap<>(Comparator.comparing(RecordKey.Mirror::mirror)
+                .thenComparingInt(RecordKey.Mirror::revision)
+                .thenComparing(RecordKey.Mirror::operationId)
+                .reversed());
+        for (StateRecord record : records) {
+            if (record.key() instanceof RecordKey.Mirror key) {
+                newestFirst.put(key, RecordSize.of(record));
+            }
+        }
+        Map<String, Long> totals = new HashMap<>();
+        Set<RecordKey> omitted = new HashSet<>();
+        newestFirst.forEach((key, bytes) -> {
+            if (totals.merge(key.mirror(), bytes, Long::sum) > DEFINITION_BYTES) {
+                omitted.add(key);
+            }
+        });
+        return records.stream()
+                .filter(record -> !omitted.contains(record.key()))
+                .toList();
+    }
+
     private record Parsed(Header header, Uuid topicId, List<StateRecord> records) {}
 
     private static Uuid id(Header header) throws IOException {
@@ -154,7 +196,7 @@ public final class StateExport {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;
                 if (!line.isBlank()) {
-                    records.add(format.record(line));
+                    records.add(withinLimit(format.record(line)));
                 }
             }
             if (records.size() != header.records()) {
@@ -164,7 +206,7 @@ public final class StateExport {
             return new Parsed(
                     header,
                     id(header),
-                    records.stream()
+                    withoutBacklog(records).stream()
                             .filter(StateExport::isKept)
                             .map(StateExport::withoutProof)
                             .toList());

@@ -25,6 +25,7 @@ import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
+import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
@@ -68,6 +69,13 @@ public record ConsistentRun(
     /** Runs the failover, and returns the result. */
     public ChangeReport carryOut(ChangeMode options, Consent consent) {
         Selection selection = select();
+        if (drill
+                && !selection.running().isEmpty()
+                && destination.read(plan::unfinished).isEmpty()) {
+            destination
+                    .read(view -> StateQuota.of(view, mirror(), call.clock().millis()))
+                    .require();
+        }
         if (consent.isOpen() && !selection.running().isEmpty()) {
             confirm(consent, preview(selection), selection);
         }

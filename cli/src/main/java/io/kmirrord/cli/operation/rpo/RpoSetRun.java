@@ -13,6 +13,7 @@ import io.kmirrord.cli.operation.Quorum;
 import io.kmirrord.cli.operation.RpoRequests;
 import io.kmirrord.cli.operation.failback.ClusterPair;
 import io.kmirrord.cli.plan.DesiredStatePlan;
+import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.RpoEffects;
@@ -73,6 +74,7 @@ public final class RpoSetRun extends RpoRun {
             Map<RpoPolicy.Rule, List<String>> groups = select(here, facts, patterns);
             List<String> names = groups.values().stream().flatMap(List::stream).toList();
             partitions(pair, facts, names);
+            requireRoom(here, patterns, groups);
             List<String> steps = new ArrayList<>();
             groups.forEach((rule, topics) -> steps.addAll(steps(pair, rule, topics)));
             consent.require(call, VERB, steps);
@@ -93,6 +95,24 @@ public final class RpoSetRun extends RpoRun {
                         (some, more) -> some + "," + more)));
             });
             return report(steps, notes(here, pair.peer().name(), groups, principals), details);
+        }
+    }
+
+    /** The quota does not delay a higher limit, which can reopen the source, or the completion of an interrupted command. */
+    private void requireRoom(Destination here, TopicPatterns patterns, Map<RpoPolicy.Rule, List<String>> groups) {
+        RpoPolicy present = here.read(view -> RpoPolicy.of(view, call.mirror()));
+        given.ifPresent(
+                rule -> RpoPolicies.requireSize(call.mirror(), present, RpoPolicies.set(present, patterns, rule)));
+        Map<String, RpoLimit> limits = here.read(view -> view.rpoLimits(call.mirror()));
+        boolean urgent = groups.entrySet().stream()
+                .anyMatch(group -> group.getValue().stream()
+                        .map(limits::get)
+                        .filter(Objects::nonNull)
+                        .anyMatch(limit -> !limit.proven()
+                                || limit.maxMs() < group.getKey().maxMs()));
+        if (!urgent) {
+            here.read(view -> StateQuota.of(view, call.mirror(), call.clock().millis()))
+                    .require();
         }
     }
 
