@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.io;
 
+import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.statemachine.view.RecoverySets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Ends the command with an exit code and a message that names the bad value, the accepted ones and what to do. */
@@ -12,6 +15,14 @@ public final class CliException extends RuntimeException {
     private final String detail;
     private final String remedy;
     private final @Nullable String reason;
+    private final transient @Nullable Recovery recovery;
+
+    /**
+     * The facts of a rejected consistent failover. Immutable.
+     *
+     * @param nowMs the daemons' wall clock, for the ages of the recovery points
+     */
+    public record Recovery(RecoveryCause cause, RecoverySets sets, long nowMs) {}
 
     public CliException(int exitCode, String message) {
         this(exitCode, message, null);
@@ -24,39 +35,50 @@ public final class CliException extends RuntimeException {
         this.detail = message;
         this.remedy = "";
         this.reason = null;
+        this.recovery = null;
     }
 
     CliException(CliError error, String detail, String remedy) {
-        this(error, detail, remedy, null);
+        this(error, detail, remedy, null, null);
     }
 
-    private CliException(CliError error, String detail, String remedy, @Nullable String reason) {
+    private CliException(
+            CliError error, String detail, String remedy, @Nullable String reason, @Nullable Recovery recovery) {
         super(error.number() + ": " + detail + System.lineSeparator() + "  what to do: " + remedy);
         this.exitCode = error.exitCode();
         this.error = error;
         this.detail = detail;
         this.remedy = remedy;
         this.reason = reason;
+        this.recovery = recovery;
     }
 
     /** Returns the same with another remedy. */
     public CliException withRemedy(String other) {
-        return error == null ? this : new CliException(error, detail, other, reason);
+        return error == null ? this : new CliException(error, detail, other, reason, recovery);
     }
 
     /** Returns the same with the origin of the invalid value, such as a field of a request, before its message. */
     public CliException in(String origin) {
-        return error == null ? this : new CliException(error, origin + ": " + detail, remedy, reason);
+        return error == null ? this : new CliException(error, origin + ": " + detail, remedy, reason, recovery);
     }
 
     /** Returns the same with a coordinator's code, which is text because a later release can add codes. */
     public CliException withReason(@Nullable String code) {
-        return error == null ? this : new CliException(error, detail, remedy, code);
+        return error == null ? this : new CliException(error, detail, remedy, code, recovery);
     }
 
     /** Returns the name of a {@link io.kmirrord.statemachine.RefusalCode}, null if no coordinator rejected a start. */
     public @Nullable String reason() {
         return reason;
+    }
+
+    public CliException with(Recovery facts) {
+        return error == null ? this : new CliException(error, detail, remedy, reason, facts);
+    }
+
+    public Optional<Recovery> recovery() {
+        return Optional.ofNullable(recovery);
     }
 
     public int exitCode() {

@@ -6,6 +6,7 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.SourceProbe;
 import io.kmirrord.statemachine.view.SourceProblem;
 import io.kmirrord.statetopic.OrderAdvice;
 import java.util.ArrayList;
@@ -37,8 +38,32 @@ public record CheckReport(
         this(mirror, results, null, false);
     }
 
-    /** A result of one node. {@code whatToDo} is empty where nothing is wrong. */
-    public record Row(int node, String host, boolean ok, String result, String whatToDo) {}
+    /**
+     * A result of one node.
+     *
+     * @param whatToDo contains no names; empty where nothing is wrong
+     * @param cause a failed result without names; null if it passed, like {@code topics}
+     */
+    public record Row(
+            int node,
+            String host,
+            boolean ok,
+            String result,
+            String whatToDo,
+            @Nullable String cause,
+            @Nullable List<String> topics) {
+        /** Creates the row of a daemon that passed, or that reported no single test. */
+        public Row(int node, String host, boolean ok, String result, String whatToDo) {
+            this(
+                    node,
+                    host,
+                    ok,
+                    result,
+                    whatToDo,
+                    ok ? null : "the daemon did not complete the check",
+                    ok ? null : List.of());
+        }
+    }
 
     /** Returns the lines of a node that answered. */
     public static List<Row> rows(int node, String host, RecordValue.Outcome answer) {
@@ -53,7 +78,15 @@ public record CheckReport(
                 .sorted(java.util.Map.Entry.comparingByKey())
                 .map(one -> {
                     SourceProblem failed = SourceProblem.parse(one.getValue());
-                    return new Row(node, host, false, one.getKey() + ": " + failed.problem(), failed.remedy());
+                    SourceProbe probe = SourceProbe.of(one.getKey());
+                    return new Row(
+                            node,
+                            host,
+                            false,
+                            one.getKey() + ": " + failed.problem(),
+                            failed.remedy(),
+                            probe.cause(),
+                            probe.topics(one.getKey()));
                 })
                 .toList();
     }

@@ -2,18 +2,26 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.CliException;
+import io.kmirrord.statemachine.view.RecoverySets;
 import org.jspecify.annotations.Nullable;
 
 /** Output of a refused command on stdout with {@code -o json} or {@code yaml}. Immutable. */
 public record ErrorReport(Body error) {
 
-    /** The error itself; {@code number} as in docs/reference/errors.md and {@code reason} as in reasons.md, null if it has none. */
+    /**
+     * The error itself; {@code number} as in docs/reference/errors.md and {@code reason} as in reasons.md, null if it has none.
+     *
+     * @param cause why a consistent failover was rejected, without names; null for other errors
+     * @param recoverySets null unless its coordinator has listed sets
+     */
     public record Body(
             @Nullable String number,
             int exitCode,
             String message,
             @Nullable String whatToDo,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            @Nullable String cause,
+            @Nullable RecoverySetsReport recoverySets) {}
 
     public static ErrorReport of(CliException failure) {
         var error = failure.error();
@@ -22,11 +30,16 @@ public record ErrorReport(Body error) {
                 failure.exitCode(),
                 failure.detail(),
                 failure.remedy().isEmpty() ? null : failure.remedy(),
-                failure.reason()));
+                failure.reason(),
+                failure.recovery().map(facts -> facts.cause().text()).orElse(null),
+                failure.recovery()
+                        .filter(facts -> !facts.sets().equals(RecoverySets.NONE))
+                        .map(facts -> RecoverySetsReport.of(facts.sets(), facts.nowMs()))
+                        .orElse(null)));
     }
 
     /** An error without a number. */
     public static ErrorReport of(int exitCode, @Nullable String message, @Nullable String whatToDo) {
-        return new ErrorReport(new Body(null, exitCode, String.valueOf(message), whatToDo, null));
+        return new ErrorReport(new Body(null, exitCode, String.valueOf(message), whatToDo, null, null, null));
     }
 }

@@ -28,6 +28,8 @@ public record RecoverySetsReport(
      * @param groups whose offsets their transactions commit
      * @param atMs of the point; null if the set is blocked, like {@code ageMs}
      * @param reason why it is not ready; empty if it is
+     * @param cause the same without names or figures
+     * @param blockedBy the topic that causes it; null if no single one is known
      */
     public record TopicSet(
             RecoverySets.Status status,
@@ -36,7 +38,9 @@ public record RecoverySetsReport(
             @Nullable Long atMs,
             @Nullable Long ageMs,
             long truncatedOffsets,
-            String reason) {
+            String reason,
+            String cause,
+            @Nullable String blockedBy) {
         private String line() {
             String names = "topics " + Texts.some(topics) + (groups.isEmpty() ? "" : "; groups " + Texts.some(groups));
             String point = ageMs == null
@@ -65,7 +69,9 @@ public record RecoverySetsReport(
                 blocked ? null : set.atMs(),
                 blocked ? null : Math.max(0, nowMs - set.atMs()),
                 set.truncatedOffsets(),
-                set.reason());
+                set.reason(),
+                set.problem().cause().text(),
+                set.problem().topic().isEmpty() ? null : set.problem().topic());
     }
 
     /** Returns a line for each set. */

@@ -7,22 +7,24 @@ import io.kmirrord.cli.operation.mirror.MirrorQueries;
 import io.kmirrord.cli.report.Report;
 import java.time.Duration;
 
-/** A request to have every daemon test the source. */
-public record Check(Duration timeout) implements Request<Report> {
+/** A request to test the source and the readiness for a disaster. */
+public record Check(Duration timeout, boolean strict) implements Request<Report> {
 
     public static final Syntax<Check> SYNTAX = Syntax.of(
             Check::of,
             Parameter.of(
                     Field.TIMEOUT,
                     "DURATION",
-                    "How long to wait for the daemons, such as 30s or 5m; default " + Parameter.DEFAULT_TIMEOUT + "."));
+                    "How long to wait for the daemons, such as 30s or 5m; default " + Parameter.DEFAULT_TIMEOUT + "."),
+            Parameter.flag(Field.STRICT, "Also exit with 7 if an item of the readiness report is open or unknown."),
+            Parameter.flag(Field.ALL, "List every result, topic and step.").commandLineOnly());
 
     private static Check of(Arguments given) {
-        return new Check(given.mode().timeout());
+        return new Check(given.mode().timeout(), given.has(Field.STRICT));
     }
 
     @Override
     public Report run(Invocation call, LazyState state, Consent consent) {
-        return new MirrorQueries(call).check(state.get(), timeout);
+        return new MirrorQueries(call).check(state.get(), timeout, strict);
     }
 }

@@ -40,6 +40,7 @@ public enum Field {
     STOP(Kind.FLAG),
     ABORT(Kind.FLAG),
     FORCE(Kind.FLAG),
+    STRICT(Kind.FLAG),
     NO_WAIT(Kind.FLAG),
     STATUS(Kind.FLAG),
     PREPARE(Kind.FLAG),

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 record AccessRules(Permissions caller, String mirror) {
     /** The settings that affect only a mirror's own topics, and contain no names. A new setting needs an administrator until it is listed here. */
     static final List<String> OWNER_SETTINGS = List.of(
+            "check.dismissed",
             OffsetGaps.SETTING,
             "on.gap",
             "on.long.pause",

@@ -6,12 +6,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.operation.start.EndDrillRun;
+import io.kmirrord.cli.operation.start.StartRun;
+import io.kmirrord.cli.plan.CutDetails;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.Reasons;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecoverySets;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -32,17 +41,30 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     /** Codes, times, ids, fixed sentences, and counts by code. */
     private static final Set<String> NAMELESS = words(
-            "arrived asOf at by certainty cluster code commit consequence desired destination destinationClusterId effect health heldSince"
-                    + " host id job kind lastSign nextRetry notSyncedCounts number phase previousState severity since source sourceAwaySince"
+            "arrived asOf at by cause certainty cluster code commit consequence desired destination destinationClusterId effect health heldSince"
+                    + " host id item job kind lastSign nextRetry notSyncedCounts number phase previousState risk severity since source sourceAwaySince"
                     + " sourceClusterId state states status topicId trend url verb verdict version wished");
 
     /** Objects, topic or partition names, and arrays of them. */
     private static final Set<String> NESTED = words(
-            "daemons differences enforced excludes failure finding findings gaps left limits loss mirrors missingTopics notCompared offsetGaps"
-                    + " operations partitions problems recoveryPoint recoverySets results rpo rpoBounds scope sets topics total");
+            "blockedBy daemons differences enforced excludes failure finding findings gaps items left limits loss mirrors missingTopics notCompared offsetGaps"
+                    + " operations partitions problems readiness recoveryPoint recoverySets results rpo rpoBounds scope sets topics total");
 
-    private static final Set<String> SENTENCES =
-            words("detail difference includes message note notes problem remedy steps text uncounted whatToDo");
+    private static final Set<String> SENTENCES = words("detail difference includes message note problem uncounted");
+
+    /** The findings whose text quotes the coordinator's search, in every report. */
+    private static final Set<FindingCode> QUOTING =
+            EnumSet.of(FindingCode.NO_RECOVERY_POINT, FindingCode.OLD_RECOVERY_POINT);
+
+    /** Keys of details whose values have only figures and the mirror's own topics. */
+    private static final Set<String> OWN_DETAILS = Set.of(CutDetails.RECORDS, "generation", "topics", "would cut more");
+
+    private static final Set<String> GROUP_DETAILS =
+            Set.of("groups with active members", "groups past the truncation offset", "groups not checked");
+
+    /** Followed by a partition, whose records the value counts. */
+    private static final String WOULD_CUT = "would cut ";
+
     private static final Set<String> SHOWN_SETTINGS =
             Set.of(SourceSettings.PROFILE, TopicNames.PREFIX, TopicNames.SOURCE_PREFIX);
     private static final Pattern CODE = Pattern.compile("[A-Z][A-Z0-9_]*");
@@ -62,18 +84,14 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
         whole.properties()
                 .forEach(one -> Optional.ofNullable(inner.field(whole, one.getKey(), one.getValue()))
                         .ifPresent(value -> shown.set(one.getKey(), value)));
-        if (whole.has("scope") && whole.has("remedy")) {
-            // The specific remedy of a finding can quote the coordinator.
-            shown.put(
-                    "remedy",
-                    Stream.of(FindingCode.values())
-                            .filter(code ->
-                                    code.name().equals(whole.path("code").asText()))
-                            .map(code -> code.remedy(inner.mirror))
-                            .findFirst()
-                            .orElse(WITHHELD));
-        }
         return shown;
+    }
+
+    private static Optional<FindingCode> finding(JsonNode object) {
+        return Stream.of(FindingCode.values())
+                .filter(code -> object.has("scope")
+                        && code.name().equals(object.path("code").asText()))
+                .findFirst();
     }
 
     private @Nullable JsonNode field(JsonNode parent, String name, JsonNode value) {
@@ -90,8 +108,16 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
             // An element with a hidden name has been dropped as a whole.
             case "mirror", "topic" -> value;
             case "name" -> parent.has("kind") || parent.has("effect") ? value : null;
-            case "reason" -> CODE.matcher(value.asText()).matches() ? value : sentences(value);
-            case "result" -> value.isObject() ? object(value) : sentences(value);
+            case "reason" -> CODE.matcher(value.asText()).matches() ? value : orCause(parent, value);
+            case "result" ->
+                value.isObject() ? object(value) : parent.path("ok").asBoolean() ? value : orCause(parent, value);
+            case "text" -> text(parent, value);
+            case "remedy" -> remedy(parent, value);
+            // The remedies of a source check are fixed sentences.
+            case "whatToDo" -> parent.has("ok") ? value : sentences(value);
+            // Those of a readiness item name principals. The others are the command's own plan.
+            case "steps" -> parent.has("risk") ? null : unquoted().sentences(value);
+            case "notes" -> (isCompleteEndOfDrill(parent) ? unquoted() : this).sentences(value);
             // Those of describe are about the whole state topic.
             case "warnings" ->
                 parent.has("mirror") ? sentences(value) : quoting().sentences(value);
@@ -99,20 +125,63 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
             // These are about another cluster's mirror, whose topics are not known here.
             case "onSource", "unfinishedSwitchovers" -> quoting().nested(value);
             case "error" -> error(value);
-            case "config" -> entries(value, key -> key, Disclosure::setting);
-            case "details" ->
-                entries(
-                        value,
-                        key -> isLabel(key) ? key : sentence(key),
-                        (key, text) -> isScalar(text) || key.equals(DaemonRequest.StartPreview.REJECTED)
-                                ? text
-                                : sentences(text));
+            case "config", "settings" -> entries(value, key -> key, Disclosure::setting);
+            case "details" -> entries(value, key -> isLabel(key) || isOwn(key) ? key : sentence(key), this::detail);
             case "blocked" ->
                 value.isObject() ? entries(value, this::sentence, (key, names) -> nested(names)) : nested(value);
             case "openTransactions" ->
                 entries(value, key -> visible.showsName(key) ? key : WITHHELD, (key, offset) -> offset);
             default -> null;
         };
+    }
+
+    /** Replaces a withheld sentence with its cause, which has no names. */
+    private JsonNode orCause(JsonNode parent, JsonNode value) {
+        return parent.has("cause") && !shows(value.asText()) ? parent.path("cause") : sentences(value);
+    }
+
+    private JsonNode text(JsonNode parent, JsonNode value) {
+        return finding(parent)
+                .filter(code -> QUOTING.contains(code) || !shows(value.asText()))
+                .<JsonNode>map(code -> TextNode.valueOf(
+                        Reasons.of(code, parent.path("reason").asText()).meaning()))
+                .orElseGet(() -> sentences(value));
+    }
+
+    private JsonNode remedy(JsonNode parent, JsonNode value) {
+        if (parent.has("scope")) {
+            // The specific remedy of a finding can quote the coordinator.
+            return TextNode.valueOf(
+                    finding(parent).map(code -> code.remedy(mirror)).orElse(WITHHELD));
+        }
+        return parent.has("risk") ? value : sentences(value);
+    }
+
+    /** It starts only topics of the mirror, by name, so the coordinator names something else only to explain a rejection. */
+    private static boolean isCompleteEndOfDrill(JsonNode report) {
+        JsonNode details = report.path("details");
+        return report.path("verb").asText().equals(EndDrillRun.VERB)
+                && !details.has(StartRun.REFUSED)
+                && !details.has(DaemonRequest.StartPreview.REJECTED);
+    }
+
+    private JsonNode detail(String key, JsonNode value) {
+        if (GROUP_DETAILS.contains(key)) {
+            return TextNode.valueOf(WITHHELD);
+        }
+        if (isScalar(value) || key.equals(DaemonRequest.StartPreview.REJECTED)) {
+            return value;
+        }
+        return (isOwn(key) ? unquoted() : this).sentences(value);
+    }
+
+    private boolean isOwn(String key) {
+        return OWN_DETAILS.contains(key)
+                || (key.startsWith(WOULD_CUT) && visible.showsName(key.substring(WOULD_CUT.length())));
+    }
+
+    private Disclosure unquoted() {
+        return new Disclosure(visible, mirror, false);
     }
 
     private Disclosure quoting() {
@@ -160,9 +229,11 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
     }
 
     private String sentence(String text) {
-        // The findings about recovery points quote the coordinator in every report.
-        boolean quotes = quotesCoordinator || text.contains("recovery point");
-        return text.isEmpty() || (!quotes && visible.showsText(mirror, text)) ? text : WITHHELD;
+        return shows(text) ? text : WITHHELD;
+    }
+
+    private boolean shows(String text) {
+        return text.isEmpty() || (!quotesCoordinator && visible.showsText(mirror, text));
     }
 
     private static JsonNode setting(String key, JsonNode value) {
@@ -177,14 +248,15 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     /** Other keys of details can contain a name. */
     private static boolean isLabel(String key) {
-        return Set.of(
-                        DaemonRequest.StartPreview.REJECTED,
-                        StopDetails.ABORTED,
-                        StopDetails.MISSING,
-                        StopDetails.LOSS,
-                        ChangeReport.LEFT_BEHIND,
-                        ChangeReport.NOT_CONSISTENT)
-                .contains(key);
+        return GROUP_DETAILS.contains(key)
+                || Set.of(
+                                DaemonRequest.StartPreview.REJECTED,
+                                StopDetails.ABORTED,
+                                StopDetails.MISSING,
+                                StopDetails.LOSS,
+                                ChangeReport.LEFT_BEHIND,
+                                ChangeReport.NOT_CONSISTENT)
+                        .contains(key);
     }
 
     private static JsonNode entries(
@@ -212,6 +284,33 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
                                         .replace("mirror '%s'", "mirror '" + mirror + "'")
                                         .replaceAll("(%s)+", WITHHELD))
                         .put("whatToDo", error.remedy()));
+        if (whole.has("cause")) {
+            shown.put(
+                            "message",
+                            "cannot fail over mirror '" + mirror + "' consistently: "
+                                    + whole.path("cause").asText())
+                    .put("whatToDo", choices(whole.path("recoverySets")));
+        }
+        RefusalCode.of(whole.path("reason").asText())
+                .ifPresent(code -> shown.put(
+                                "message",
+                                "the coordinator of mirror '" + mirror + "' rejected the request: " + code.meaning())
+                        .put("whatToDo", code.remedy().replace("MIRROR", mirror)));
         return shown;
+    }
+
+    /** Returns what a team can do about a rejected consistent failover, in the terms of the API. */
+    private static String choices(JsonNode sets) {
+        List<String> statuses = sets.path("sets").findValuesAsText("status");
+        int blocked = Collections.frequency(statuses, RecoverySets.Status.BLOCKED.name());
+        StringBuilder text = new StringBuilder("resolve the cause and retry with a new key");
+        if (blocked > 0 && blocked < statuses.size()) {
+            text.append(". To fail over the other sets, list the topics of the BLOCKED ones in exclude");
+        }
+        if (sets.has("confirmLoss")) {
+            text.append(". To accept the old recovery point, set confirmLoss to ")
+                    .append(sets.path("confirmLoss").asLong());
+        }
+        return text + ". A plain failover remains available, but can tear transactions";
     }
 }

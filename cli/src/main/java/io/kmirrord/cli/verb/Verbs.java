@@ -104,7 +104,7 @@ public final class Verbs {
                         PlanCommand.of(DesiredStateVerb.PROMOTE, Preview.PROMOTE),
                         new PlanSwitchoverCommand().line(),
                         PlanFailbackCommand.withOptionsOfStart()));
-        all.put("check", CheckCommand::new);
+        all.put("check", () -> new CheckCommand().line());
         all.put("diff", DiffCommand::new);
         all.put("verify", () -> new VerifyCommand().line());
         all.put("config", () -> new ConfigCommand().line());

@@ -17,7 +17,9 @@ import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.RecoverySets.Status;
 import io.kmirrord.statemachine.view.RecoverySets.TopicSet;
@@ -33,8 +35,10 @@ import org.junit.jupiter.api.Test;
 final class RecoverySetsTest {
     private static final RecoveryPoint POINT =
             new RecoveryPoint(FakeCluster.NOW_MS - 600_000, 1_200, 7, 2, 340, 0, List.of(), 4, List.of());
-    private static final TopicSet BLOCKED =
-            TopicSet.blocked(List.of("orders", "orders-unstarted"), List.of("billing"), "orders-1 lags");
+    private static final TopicSet BLOCKED = TopicSet.blocked(
+            List.of("orders", "orders-unstarted"),
+            List.of("billing"),
+            new RecoveryProblem(RecoveryCause.LAG, "orders", "orders-1 lags"));
     private static final TopicSet OLD = new TopicSet(
             Status.NEEDS_CONFIRMATION, List.of("users"), List.of("crm"), POINT.atMs(), 340, "users-0 lags");
 

@@ -20,6 +20,8 @@ import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -58,7 +60,8 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
      */
     Survey survey(Scope scope, List<DesiredTopic> topics, Predicate<String> wanted) throws NoRecoveryPoint {
         if (scope.settings().consistentWindowMs() == 0) {
-            throw new NoRecoveryPoint("the mirror does not have " + MirrorSettings.CONSISTENT + "=true");
+            throw new NoRecoveryPoint(
+                    RecoveryCause.NOT_ENABLED, "the mirror does not have " + MirrorSettings.CONSISTENT + "=true");
         }
         try (DestinationClient destination = open()) {
             LocalLogs logs = new LocalLogs(scope, topics, journal, limits, destination.client());
@@ -71,8 +74,10 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
         try {
             return new TopicOrder(scope.settings().order());
         } catch (BadPatternException e) {
-            throw new NoRecoveryPoint(OrderSetting.KEY + " has the invalid pattern '" + e.pattern() + "': " + e.why()
-                    + "; correct it with mirrorctl config");
+            throw new NoRecoveryPoint(
+                    RecoveryCause.BAD_SETTINGS,
+                    OrderSetting.KEY + " has the invalid pattern '" + e.pattern() + "': " + e.why()
+                            + "; correct it with mirrorctl config");
         }
     }
 
@@ -102,15 +107,19 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
                 .filter(topic -> decision.topics().containsKey(topic.topic()))
                 .toList());
         if (oversized.isPresent()) {
-            throw new NoRecoveryPoint("the plan for topic '" + oversized.get() + "' exceeds the " + RecordSize.MAX_BYTES
-                    + " bytes of a state record; accepted: about 10,000 partitions in one topic");
+            throw new NoRecoveryPoint(
+                    RecoveryCause.TOO_LARGE,
+                    "the plan for topic '" + oversized.get() + "' exceeds the " + RecordSize.MAX_BYTES
+                            + " bytes of a state record; accepted: about 10,000 partitions in one topic");
         }
         GroupReset.Changes changes = failover.groups().changes(decision, scope);
         Map<String, Set<String>> topicsByGroup = decision.offsets().stream()
                 .collect(Collectors.groupingBy(
                         Decision.Offset::group, Collectors.mapping(Decision.Offset::topic, Collectors.toSet())));
         RecoverySets sets = survey.sets(
-                (point, set) -> GroupReset.obstacle(activeIn(point, set, changes.active(), topicsByGroup)), explain);
+                (point, set) -> GroupReset.obstacle(activeIn(point, set, changes.active(), topicsByGroup))
+                        .map(text -> new RecoveryProblem(RecoveryCause.ACTIVE_GROUP, text)),
+                explain);
         List<String> unknown = changes.deletions().keySet().stream()
                 .filter(group -> !decision.groups().contains(group))
                 .sorted()
@@ -183,7 +192,8 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
                 .findFirst()
                 .orElseThrow(() -> new NoAnswerException("the plan expired before it was stored"));
         if (!first.topics().keySet().equals(own.topics().keySet())) {
-            throw new NoRecoveryPoint("another consistent failover of some of these topics is starting");
+            throw new NoRecoveryPoint(
+                    RecoveryCause.IN_PROGRESS, "another consistent failover of some of these topics is starting");
         }
         return first;
     }

@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -65,26 +66,32 @@ final class FailoverRequest {
         String waitsFor;
         Duration pause = Supervisor.BUSY;
         try {
-            Optional<String> waiting = step(scope.orElseThrow(
-                    () -> new NoRecoveryPoint("the mirror does not exist, or its settings are invalid")));
+            Optional<String> waiting = step(scope.orElseThrow(() -> new NoRecoveryPoint(
+                    RecoveryCause.BAD_SETTINGS, "the mirror does not exist, or its settings are invalid")));
             if (waiting.isEmpty()) {
                 return null;
             }
             waitsFor = waiting.get();
         } catch (NoRecoveryPoint e) {
-            return giveUp(supervisor.explain(e.reason()));
+            return giveUp(e.kind(), supervisor.explain(e.reason()));
         } catch (NoAnswerException e) {
             waitsFor = String.valueOf(e.getMessage());
             pause = RETRY;
         }
         if (isLate() || (!started && calls.nowMs() >= patientUntilMs)) {
-            return giveUp(waitsFor);
+            return giveUp(RecoveryCause.DESTINATION_NOT_READY, waitsFor);
         }
         return pause;
     }
 
-    private @Nullable Duration giveUp(String reason) {
-        return reject(started ? ConsistentFailover.UNFINISHED : ConsistentFailover.NO_RECOVERY_POINT, reason);
+    private @Nullable Duration giveUp(RecoveryCause cause, String reason) {
+        if (started) {
+            return reject(ConsistentFailover.UNFINISHED, reason);
+        }
+        Map<String, String> details =
+                Map.of("code", ConsistentFailover.NO_RECOVERY_POINT, RecoveryCause.DETAIL, cause.name());
+        calls.answer(key, new Outcome(false, Printable.line(reason), -1, 0, details));
+        return null;
     }
 
     private boolean isLate() {
@@ -140,7 +147,8 @@ final class FailoverRequest {
             return finished(scope, selected);
         }
         if (scope.topics().values().stream().anyMatch(Failover::isWaiting)) {
-            throw new NoRecoveryPoint("a consistent failover of other topics is in progress");
+            throw new NoRecoveryPoint(
+                    RecoveryCause.IN_PROGRESS, "a consistent failover of other topics is in progress");
         }
         Survey survey = supervisor.decisions.survey(scope, running, wanted);
         awaitDestination(survey);
@@ -158,7 +166,8 @@ final class FailoverRequest {
             return done(details);
         }
         if (isLate() || !calls.state().readOwn(view -> view.get(key)).isPresent()) {
-            throw new NoRecoveryPoint("the request expired or was withdrawn during the planning");
+            throw new NoRecoveryPoint(
+                    RecoveryCause.TIMED_OUT, "the request expired or was withdrawn during the planning");
         }
         Decision stored = supervisor.decisions.store(decision);
         started = true;
@@ -199,7 +208,7 @@ final class FailoverRequest {
             TopicPatterns excludes = TopicPatterns.parse(request.excludes());
             return topic -> (patterns.isEmpty() || patterns.matches(topic)) && !excludes.matches(topic);
         } catch (IllegalArgumentException e) {
-            throw new NoRecoveryPoint(String.valueOf(e.getMessage()));
+            throw new NoRecoveryPoint(RecoveryCause.BAD_SETTINGS, String.valueOf(e.getMessage()));
         }
     }
 
@@ -214,6 +223,7 @@ final class FailoverRequest {
         }
         if (rewound.isEmpty()) {
             throw new NoRecoveryPoint(
+                    RecoveryCause.NO_RUNNING_TOPIC,
                     stopped.isEmpty() ? "the mirror has no such topic" : "the topics are already stopped");
         }
         started = true;

@@ -23,6 +23,8 @@ import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
+import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.time.Duration;
 import java.util.HashMap;
@@ -63,7 +65,7 @@ final class LocalLogs implements Logs {
     private final ClusterMetadata metadata;
     private final Map<TopicPartition, Long> sourceStarts = new HashMap<>();
 
-    record Obstacle(String reason, boolean undecided) {}
+    record Obstacle(RecoveryProblem problem, boolean undecided) {}
 
     LocalLogs(Scope scope, List<DesiredTopic> topics, Journal journal, CleanerLimits cleaner, WireClient destination) {
         this.scope = scope;
@@ -87,12 +89,11 @@ final class LocalLogs implements Logs {
     private void describe(DesiredTopic topic, ClusterMetadata.@Nullable Topic described) {
         UUID id = topic.topicId();
         if (described == null || described.error() != Errors.NONE || id == null) {
-            obstacles.put(
+            block(
                     topic.topic(),
-                    new Obstacle(
-                            "topic '" + topic.topic() + "' cannot be described on the destination"
-                                    + (described == null ? "" : ": " + described.error()),
-                            true));
+                    "topic '" + topic.topic() + "' cannot be described on the destination"
+                            + (described == null ? "" : ": " + described.error()),
+                    true);
         } else {
             local.put(
                     topic.topic(),
@@ -104,25 +105,29 @@ final class LocalLogs implements Logs {
         }
     }
 
+    private void block(String topic, String reason, boolean undecided) {
+        obstacles.put(
+                topic,
+                new Obstacle(new RecoveryProblem(RecoveryCause.DESTINATION_NOT_READY, topic, reason), undecided));
+    }
+
     private void takeEnd(TopicPartition partition, @Nullable Long end) {
         Recorded state = scope.states().get(partition);
         boolean mirrored = state != null && state.memory().touch() == Touch.MIRRORED;
         if (end == null) {
-            obstacles.put(
+            block(
                     partition.topic(),
-                    new Obstacle(
-                            "partition " + partition + " has no leader on the destination that reports its end offset",
-                            true));
+                    "partition " + partition + " has no leader on the destination that reports its end offset",
+                    true);
         } else if (scope.isAligned(partition)) {
             ends.put(partition, end);
         } else if (end == 0 && !mirrored) {
             preparing.add(partition.topic());
         } else {
-            obstacles.put(
+            block(
                     partition.topic(),
-                    new Obstacle(
-                            "partition " + partition + " is not aligned with the source yet",
-                            state == null || mirrored || state.state() != StateName.FAILED));
+                    "partition " + partition + " is not aligned with the source yet",
+                    state == null || mirrored || state.state() != StateName.FAILED);
         }
     }
 

@@ -13,6 +13,8 @@ import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statetopic.TopicOrder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,10 +83,12 @@ final class Search {
                         .toList()
                 : List.of(new Verdict.Blocked(
                         sets,
-                        refusal.map(
-                                        reason -> reason
-                                                + ". This refusal ends when the source has been recorded for consistent.failover.window.ms without such a record")
-                                .orElse("the journal is empty"),
+                        new RecoveryProblem(
+                                RecoveryCause.NOT_RECORDED,
+                                refusal.map(
+                                                reason -> reason
+                                                        + ". This refusal ends when the source has been recorded for consistent.failover.window.ms without such a record")
+                                        .orElse("the journal is empty")),
                         false));
         return new Survey(
                 verdicts,
@@ -137,8 +141,10 @@ final class Search {
         if (needed.keySet().containsAll(blocked.topics())) {
             return new Verdict.Blocked(
                     blocked.sets(),
-                    "the journal has a gap between their recovery point and that of the other topics. They can have a consistent failover of their own"
-                            + " if no transaction connects them to the others",
+                    new RecoveryProblem(
+                            RecoveryCause.JOURNAL_GAP,
+                            "the journal has a gap between their recovery point and that of the other topics. They can have a consistent failover of their own"
+                                    + " if no transaction connects them to the others"),
                     false);
         }
         String reason = blocked.reason();
@@ -158,7 +164,9 @@ final class Search {
             }
         }
         return new Verdict.Blocked(
-                blocked.sets(), reason, blocked.undecided() || !Collections.disjoint(logs.slow, blocked.topics()));
+                blocked.sets(),
+                blocked.problem().withText(reason),
+                blocked.undecided() || !Collections.disjoint(logs.slow, blocked.topics()));
     }
 
     private static long covered(List<Verdict> verdicts) {
@@ -203,7 +211,7 @@ final class Search {
                     .flatMap(Optional::stream)
                     .findFirst()
                     .ifPresentOrElse(
-                            one -> verdicts.add(new Verdict.Blocked(List.of(set), one.reason(), one.undecided())),
+                            one -> verdicts.add(new Verdict.Blocked(List.of(set), one.problem(), one.undecided())),
                             () -> covered.add(set));
         }
         verdicts.addAll(new PointSearch(outline, topics, contents.links(), logs, rules).find(covered));
@@ -249,7 +257,11 @@ final class Search {
                 .or(() -> same && !hasReturned(name, outline)
                         ? Optional.empty()
                         : Optional.of(new Obstacle(
-                                "the journal has not recorded topic '" + name + "' since it was started", false)));
+                                new RecoveryProblem(
+                                        RecoveryCause.NOT_RECORDED,
+                                        name,
+                                        "the journal has not recorded topic '" + name + "' since it was started"),
+                                false)));
     }
 
     /** Returns whether a recording took a topic for deleted, and so left it out of its plans, although the newest one has it. */

@@ -21,6 +21,7 @@ import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.Skipped;
@@ -241,7 +242,8 @@ final class Supervisor implements AutoCloseable {
         try {
             return window.move(scope, survey, isRecording(), calls.nowMs());
         } catch (NoAnswerException e) {
-            throw new NoRecoveryPoint("compaction is held back: " + e.getMessage());
+            throw new NoRecoveryPoint(
+                    RecoveryCause.DESTINATION_NOT_READY, "compaction is held back: " + e.getMessage());
         }
     }
 

@@ -12,6 +12,7 @@ import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statemachine.view.RecoverySets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -144,12 +145,13 @@ record Survey(
      * @param explain adds to a reason
      */
     RecoverySets sets(
-            BiFunction<Verdict.Point, Links.TopicSet, Optional<String>> obstacle, UnaryOperator<String> explain) {
+            BiFunction<Verdict.Point, Links.TopicSet, Optional<RecoveryProblem>> obstacle,
+            UnaryOperator<String> explain) {
         List<RecoverySets.TopicSet> sets = new ArrayList<>();
         for (Verdict.Blocked blocked : blocked()) {
             blocked.sets()
                     .forEach(set -> sets.add(RecoverySets.TopicSet.blocked(
-                            set.topics(), set.groups(), explain.apply(blocked.reason()))));
+                            set.topics(), set.groups(), blocked.problem().withText(explain.apply(blocked.reason())))));
         }
         for (Verdict.Point point : points()) {
             Map<String, Long> truncated = new HashMap<>();
@@ -158,7 +160,7 @@ record Survey(
                             truncated.merge(partition.topic(), range.to() - range.from(), Long::sum));
             List<String> unlinked = new ArrayList<>();
             for (Links.TopicSet set : point.sets()) {
-                Optional<String> problem = obstacle.apply(point, set);
+                Optional<RecoveryProblem> problem = obstacle.apply(point, set);
                 if (problem.isPresent()) {
                     sets.add(RecoverySets.TopicSet.blocked(set.topics(), set.groups(), problem.get()));
                 } else if (set.linked()) {

@@ -13,6 +13,7 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.WireClient;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
             scan(builders, deadlineNanos);
             scan(builders, deadlineNanos);
         } catch (UnreadableRecord e) {
-            throw new NoRecoveryPoint(e.reason());
+            throw new NoRecoveryPoint(RecoveryCause.RECORDS_MISSING, e.reason());
         }
         Map<TopicPartition, Tail> tails = new HashMap<>();
         builders.forEach((partition, builder) -> {
@@ -90,6 +91,7 @@ record TailReader(WireClient client, ClusterMetadata metadata, Map<TopicPartitio
         }
         for (TopicPartition partition : unfinished) {
             throw new NoRecoveryPoint(
+                    RecoveryCause.TIMED_OUT,
                     "the recovery point is too far back, at offset " + positions.get(partition) + " of partition "
                             + partition + "; accepted: " + MOST_MARKERS + " markers and " + MOST_TIME.toSeconds()
                             + " s of reading. Check the source for a hanging transaction");

@@ -14,7 +14,9 @@ import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.States;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,14 +142,17 @@ final class WindowTest {
 
     @Test
     void aSetWithoutAPointKeepsOneWindow() {
-        move(true, spans -> new Verdict.Blocked(set(SLOW), "none", false));
+        move(true, spans -> new Verdict.Blocked(set(SLOW), new RecoveryProblem(RecoveryCause.LAG, "none"), false));
         assertThat(disk.start).isEqualTo(7);
         assertThat(disk.limits).isEqualTo(Map.of(FAST, 70L, SLOW, 70L));
     }
 
     @Test
     void aSearchThatCouldNotTellGivesUpNothingOfItsSet() {
-        move(true, spans -> new Verdict.Blocked(set(SLOW), "no leader", true));
+        move(
+                true,
+                spans -> new Verdict.Blocked(
+                        set(SLOW), new RecoveryProblem(RecoveryCause.DESTINATION_NOT_READY, "no leader"), true));
         assertThat(disk.start).isZero();
         assertThat(disk.limits).isEqualTo(Map.of(FAST, 70L, SLOW, 0L));
     }

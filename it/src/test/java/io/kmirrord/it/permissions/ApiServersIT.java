@@ -8,8 +8,11 @@ import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.permissions.ServedApi.Reply;
+import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.statemachine.view.SourceProbe;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -125,14 +128,19 @@ final class ApiServersIT {
     @Test
     @Order(2)
     void aTeamChecksDrillsAndVerifies() {
-        assertThat(one.succeed(SHOP, "POST mirrors/shop/check")
-                        .at("/results/0/ok")
-                        .asBoolean())
-                .isTrue();
+        assertThat(one.succeed(SHOP, "POST mirrors/shop/check").toString())
+                .contains("ok: 1 topic", Risk.NO_DRILL.text())
+                .doesNotContain("bank");
         one.succeed(SHOP, "POST mirrors/shop/failover {'yes':true,'drill':true}");
         Records.write(east.cluster(), "orders-shop", 1, 3);
 
-        two.succeed(SHOP, "POST mirrors/shop/end-drill {'yes':true,'timeout':'3m'}");
+        assertThat(two.send(SHOP, "POST mirrors/shop/end-drill {'dryRun':true}").text())
+                .contains("would cut orders-shop-0", "3 records")
+                .doesNotContain("withheld");
+        assertThat(two.succeed(SHOP, "POST mirrors/shop/end-drill {'yes':true,'timeout':'3m'}")
+                        .toString())
+                .contains("\"records cut\":\"3 ")
+                .doesNotContain("withheld");
 
         assertThat(Committed.read(east.cluster(), "orders-shop")).hasSize(10);
         assertThat(one.succeed(SHOP, "POST mirrors/shop/verify").path("verdict").asText())
@@ -153,6 +161,29 @@ final class ApiServersIT {
         assertThat(one.log())
                 .contains("cannot check for ACLs", "grants User:bank")
                 .doesNotContain("grants User:shop");
+    }
+
+    /** No transactional producer has run on the source, so there is no transaction log to record. */
+    @Test
+    @Order(4)
+    void aTeamLearnsWhyItsCheckAndItsConsistentFailoverFail() {
+        east.acls()
+                .put(new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, "__mirror_journal.", PatternType.PREFIXED),
+                        new AccessControlEntry(
+                                "User:" + SecuredDestination.DAEMONS, "*", AclOperation.ALL, AclPermissionType.ALLOW)));
+        operator("config", "shop", "--set", "consistent.failover=true");
+
+        assertThat(two.ended(SHOP, one.send(SHOP, "POST mirrors/shop/check"))
+                        .at("/result/results")
+                        .toString())
+                .contains(SourceProbe.TOPIC.cause(), "kafka-transactions.sh")
+                .doesNotContain("withheld");
+        assertThat(two.ended(SHOP, one.send(SHOP, "POST mirrors/shop/failover {'yes':true,'consistent':true}"))
+                        .toString())
+                .contains("KM2040", "BLOCKED", "orders-shop", RecoveryCause.NOT_RECORDED.text())
+                .doesNotContain("withheld");
+        operator("config", "shop", "--unset", "consistent.failover");
     }
 
     /** Stores definitions of 260 kB, as 0.4.0 accepted them. */
@@ -179,7 +210,7 @@ final class ApiServersIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void bothTeamsFailOverDespiteAFullQuotaAndFailedLogins() {
         storeLongDefinitions(16);
         one.succeed(BANK, "PATCH mirrors/bank {'set':{'on.gap':'fail'}}");

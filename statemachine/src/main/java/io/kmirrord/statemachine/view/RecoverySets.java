@@ -28,6 +28,9 @@ public record RecoverySets(List<TopicSet> sets, int omitted, List<String> blocke
     private static final int MOST_GROUPS = 50;
     private static final String SET = "set.";
 
+    /** Apart from the set, all of whose further lines are groups to earlier releases. */
+    private static final String CAUSE = "cause.";
+
     /** The state of a set, most urgent first. */
     public enum Status {
         BLOCKED,
@@ -41,19 +44,47 @@ public record RecoverySets(List<TopicSet> sets, int omitted, List<String> blocke
      *
      * @param groups whose offsets their transactions commit
      * @param atMs as in {@link RecoveryPoint}; -1 if it is blocked
-     * @param reason why it is not ready
+     * @param problem why it is not ready
      */
     public record TopicSet(
-            Status status, List<String> topics, List<String> groups, long atMs, long truncatedOffsets, String reason) {
+            Status status,
+            List<String> topics,
+            List<String> groups,
+            long atMs,
+            long truncatedOffsets,
+            RecoveryProblem problem) {
         public TopicSet {
             topics = List.copyOf(topics);
             groups =
                     groups.stream().limit(MOST_GROUPS).map(Printable::shortLine).toList();
-            reason = Printable.line(reason);
+            problem = problem.withText(Printable.line(problem.text()));
         }
 
-        public static TopicSet blocked(List<String> topics, List<String> groups, String reason) {
-            return new TopicSet(Status.BLOCKED, topics, groups, -1, 0, reason);
+        /** Creates a set whose cause follows from its status. */
+        public TopicSet(
+                Status status,
+                List<String> topics,
+                List<String> groups,
+                long atMs,
+                long truncatedOffsets,
+                String reason) {
+            this(status, topics, groups, atMs, truncatedOffsets, new RecoveryProblem(impliedBy(status), reason));
+        }
+
+        private static RecoveryCause impliedBy(Status status) {
+            return switch (status) {
+                case READY -> RecoveryCause.NONE;
+                case NEEDS_CONFIRMATION -> RecoveryCause.OLD_POINT;
+                case BLOCKED -> RecoveryCause.UNKNOWN;
+            };
+        }
+
+        public static TopicSet blocked(List<String> topics, List<String> groups, RecoveryProblem problem) {
+            return new TopicSet(Status.BLOCKED, topics, groups, -1, 0, problem);
+        }
+
+        public String reason() {
+            return problem.text();
         }
     }
 
@@ -104,6 +135,11 @@ public record RecoverySets(List<TopicSet> sets, int omitted, List<String> blocke
                 Long.toString(confirmLoss)));
         for (int number = 0; number < sets.size(); number++) {
             TopicSet set = sets.get(number);
+            if (set.status() == Status.BLOCKED) {
+                details.put(
+                        CAUSE + number,
+                        set.problem().cause() + "\n" + set.problem().topic());
+            }
             Stream<String> fields = Stream.of(
                             set.status(),
                             set.atMs(),
@@ -130,13 +166,18 @@ public record RecoverySets(List<TopicSet> sets, int omitted, List<String> blocke
         for (int number = 0; number < MOST_SETS; number++) {
             List<String> lines = details.getOrDefault(SET + number, "").lines().toList();
             if (lines.size() >= 5) {
+                Status status = Status.valueOf(lines.get(0));
+                String[] cause = details.getOrDefault(
+                                CAUSE + number, TopicSet.impliedBy(status).name())
+                        .split("\n", -1);
                 sets.add(new TopicSet(
-                        Status.valueOf(lines.get(0)),
+                        status,
                         List.of(lines.get(4).split(",", -1)),
                         lines.subList(5, lines.size()),
                         Long.parseLong(lines.get(1)),
                         Long.parseLong(lines.get(2)),
-                        lines.get(3)));
+                        new RecoveryProblem(
+                                RecoveryCause.of(cause[0]), cause.length > 1 ? cause[1] : "", lines.get(3))));
             }
         }
         return new RecoverySets(

@@ -41,6 +41,7 @@ import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -133,6 +134,7 @@ public record ConsistentRun(
         }
         if (selection.running().isEmpty()) {
             throw rejection(
+                    RecoveryCause.NO_RUNNING_TOPIC,
                     "none of the selected topics is being mirrored",
                     "run `mirrorctl history " + mirror() + "` to see whether and how they were stopped");
         }
@@ -142,6 +144,7 @@ public record ConsistentRun(
                 .filter(settings -> settings.consistentWindowMs() == 0)
                 .isPresent()) {
             throw rejection(
+                    RecoveryCause.NOT_ENABLED,
                     "the mirror does not have " + MirrorSettings.CONSISTENT + "=true",
                     "while the source is available, run `mirrorctl config " + mirror() + " --set "
                             + MirrorSettings.CONSISTENT + "=true`. " + plain());
@@ -165,6 +168,7 @@ public record ConsistentRun(
                         Optional::isEmpty);
         if (older.isPresent()) {
             throw rejection(
+                    RecoveryCause.OLDER_DAEMON,
                     "the mirror's coordinator, the daemon on node " + destination.coordinatorNode(mirror())
                             + ", or its storage bridge is too old for a consistent failover"
                             + (plan.message(true, 0) instanceof ConsistentFailover
@@ -186,7 +190,7 @@ public record ConsistentRun(
             throw unfinished(outcome);
         }
         if (!outcome.done()) {
-            throw noRecoveryPoint(outcome.message(), sets(outcome), "", selection);
+            throw noRecoveryPoint(outcome, "", selection);
         }
         Optional<RecoveryPoint> point = point(outcome);
         if (point.isEmpty() && !selection.running().isEmpty()) {
@@ -218,7 +222,7 @@ public record ConsistentRun(
     private void confirm(Consent consent, RecoveryPointReport preview, Selection selection) {
         RecoverySets sets = preview.recoverySets().source();
         if (sets.confirmLoss() > plan.confirmedLoss()) {
-            throw noRecoveryPoint(sets.refusal(), sets, "", selection);
+            throw noRecoveryPoint(RecoveryCause.OLD_POINT, sets.refusal(), sets, "", selection);
         }
 
         List<String> lines = new ArrayList<>();
@@ -233,10 +237,7 @@ public record ConsistentRun(
     private CliException notDone(Change change, Plan request, Outcome outcome, Selection selection) {
         if (has(outcome, ConsistentFailover.NO_RECOVERY_POINT)) {
             String except = request.steps().isEmpty() ? "" : " except to " + String.join(", ", request.steps());
-            return change.rejected(
-                    destination,
-                    noRecoveryPoint(outcome.message(), sets(outcome), except, selection),
-                    outcome.message());
+            return change.rejected(destination, noRecoveryPoint(outcome, except, selection), outcome.message());
         }
         if (has(outcome, ConsistentFailover.UNFINISHED)
                 || !destination.readToEnd(plan::unfinished).isEmpty()) {
@@ -339,8 +340,17 @@ public record ConsistentRun(
         }
     }
 
+    private CliException noRecoveryPoint(Outcome outcome, String except, Selection selection) {
+        RecoverySets sets = sets(outcome);
+        RecoveryCause cause = sets.sets().isEmpty()
+                ? RecoveryCause.of(outcome.details().getOrDefault(RecoveryCause.DETAIL, ""))
+                : sets.sets().get(0).problem().cause();
+        return noRecoveryPoint(cause, outcome.message(), sets, except, selection);
+    }
+
     /** Lists the sets, and recommends the command that keeps the guarantee for the most topics. */
-    private CliException noRecoveryPoint(String reason, RecoverySets sets, String except, Selection selection) {
+    private CliException noRecoveryPoint(
+            RecoveryCause cause, String reason, RecoverySets sets, String except, Selection selection) {
         String detail = Stream.concat(
                         Stream.of(reason), RecoverySetsReport.of(sets, call.daemonsNowMs(destination)).lines().stream())
                 .collect(Collectors.joining(System.lineSeparator() + "  "));
@@ -349,13 +359,18 @@ public record ConsistentRun(
         String purpose = sets.blocked().isEmpty()
                 ? "to accept the recovery point"
                 : "to fail over the other topics consistently";
-        CliException rejected = CliError.NO_RECOVERY_POINT.with(mirror(), except, detail);
+        CliException rejected = CliError.NO_RECOVERY_POINT
+                .with(mirror(), except, detail)
+                .with(new CliException.Recovery(cause, sets, call.daemonsNowMs(destination)));
         return command.map(line -> rejected.withRemedy(purpose + ", run `" + line + "`. " + plain()))
                 .orElse(rejected);
     }
 
-    private CliException rejection(String reason, String remedy) {
-        return CliError.NO_RECOVERY_POINT.withRemedy(remedy, mirror(), "", reason);
+    private CliException rejection(RecoveryCause cause, String reason, String remedy) {
+        return CliError.NO_RECOVERY_POINT
+                .withRemedy(remedy, mirror(), "", reason)
+                .with(new CliException.Recovery(
+                        cause, RecoverySets.NONE, call.clock().millis()));
     }
 
     private Waiter waiter(Duration wait) {

@@ -45,12 +45,7 @@ public record MirrorQueries(Invocation call) {
         return LagReport.of(report, call.clock().millis());
     }
 
-    /** Has every daemon test the source, and before the mirror's first start also the destination. Reports the readiness. */
-    public CheckReport check(Destination destination, Duration timeout) {
-        return check(destination, timeout, false);
-    }
-
-    /** The same; with {@code strict}, an open or unknown item of the readiness report fails the check. */
+    /** Has every daemon test the source, and reports the readiness; with {@code strict}, an open or unknown item of the readiness report fails the check. */
     public CheckReport check(Destination destination, Duration timeout, boolean strict) {
         return new CheckRun(call, destination, timeout).run(strict);
     }

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.consistent.plan;
 import io.kmirrord.daemon.consistent.plan.Effects.Consumed;
 import io.kmirrord.daemon.consistent.plan.Round.Offset;
 import io.kmirrord.statemachine.settings.StreamsTopics;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -117,7 +118,7 @@ final class GroupPositions {
         boolean transactional = planner.transactional().test(key.group());
         if (isPurged(partition)
                 || (transactional && !planner.deletion().apply(partition).wereReplicated())) {
-            throw new NoRecoveryPoint(line + planner.purgeAdvice(partition));
+            throw new NoRecoveryPoint(RecoveryCause.RECORDS_MISSING, line + planner.purgeAdvice(partition));
         }
         skipped.add(line);
         if (transactional) {
@@ -131,6 +132,7 @@ final class GroupPositions {
         for (int partition : planner.tails().keySet()) {
             if (!read.contains(partition) && logStart(partition) > sourceStarts.get(partition) && isPurged(partition)) {
                 throw new NoRecoveryPoint(
+                        RecoveryCause.RECORDS_MISSING,
                         "partition " + planner.history().partitions().get(partition) + " was purged up to offset "
                                 + logStart(partition) + " by an application whose offsets the journal does not have");
             }

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.consistent.plan;
 
 import io.kmirrord.daemon.consistent.plan.Round.Base;
 import io.kmirrord.daemon.consistent.plan.Round.Transaction;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -175,16 +176,18 @@ public final class History {
      */
     public int replicated(Map<Integer, Long> ends) throws NoRecoveryPoint {
         if (last() == 0) {
-            throw new NoRecoveryPoint("the journal has only just started");
+            throw new NoRecoveryPoint(RecoveryCause.NOT_RECORDED, "the journal has only just started");
         }
         int oldest = last();
         for (Map.Entry<Integer, Long> end : ends.entrySet()) {
             oldest = Math.min(oldest, replicated(end.getKey(), end.getValue()));
             if (oldest < 1) {
-                throw new NoRecoveryPoint("partition " + partitions.get(end.getKey()) + " ends at offset "
-                        + end.getValue()
-                        + " on the destination, and the oldest recovery point in the journal needs offset "
-                        + Math.max(end(0, end.getKey()), end(1, end.getKey())));
+                throw new NoRecoveryPoint(
+                        RecoveryCause.LAG,
+                        "partition " + partitions.get(end.getKey()) + " ends at offset "
+                                + end.getValue()
+                                + " on the destination, and the oldest recovery point in the journal needs offset "
+                                + Math.max(end(0, end.getKey()), end(1, end.getKey())));
             }
         }
         return oldest;

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.consistent.plan;
 
 import io.kmirrord.daemon.consistent.plan.History.Decided;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -114,6 +115,7 @@ record Matching(String log, int anchor, IntToLongFunction ends, int replicated, 
                                 + transactions.get(0).transaction().label() + "'")
                 + " in " + log;
         throw new NoRecoveryPoint(
+                RecoveryCause.MARKERS_UNMATCHED,
                 punctual.size() < 2
                         ? markersOf
                                 + " do not fit the source's transaction log. With transaction version 1, the clocks of the"

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.plan;
 
+import io.kmirrord.statemachine.view.RecoveryCause;
+
 /** A consistent recovery point cannot be established. The message tells the operator why. */
 public final class NoRecoveryPoint extends Exception {
     private static final long serialVersionUID = 1;
 
+    private final RecoveryCause kind;
     private final boolean longerTailsMayHelp;
 
-    public NoRecoveryPoint(String reason) {
-        this(reason, false);
+    public NoRecoveryPoint(RecoveryCause kind, String reason) {
+        this(kind, reason, false);
     }
 
-    NoRecoveryPoint(String reason, boolean longerTailsMayHelp) {
+    NoRecoveryPoint(RecoveryCause kind, String reason, boolean longerTailsMayHelp) {
         super(reason, null, false, false);
+        this.kind = kind;
         this.longerTailsMayHelp = longerTailsMayHelp;
     }
 
@@ -23,5 +27,9 @@ public final class NoRecoveryPoint extends Exception {
 
     public String reason() {
         return String.valueOf(getMessage());
+    }
+
+    public RecoveryCause kind() {
+        return kind;
     }
 }

@@ -7,6 +7,7 @@ import io.kmirrord.daemon.consistent.plan.Round.Offset;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.StreamsTopics;
+import io.kmirrord.statemachine.view.RecoveryCause;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ public record Planner(
                 }
                 if (anchor == oldest) {
                     throw anchor == 0
-                            ? new NoRecoveryPoint(e.reason())
+                            ? new NoRecoveryPoint(e.kind(), e.reason())
                             : gap(anchor - 1).orElse(e);
                 }
             }
@@ -66,7 +67,9 @@ public record Planner(
             oldest--;
         }
         if (oldest == replicated) {
-            throw gap(oldest - 1).orElse(new NoRecoveryPoint("too little of the logs was read", true));
+            throw gap(oldest - 1)
+                    .orElse(new NoRecoveryPoint(
+                            RecoveryCause.RECORDS_MISSING, "too little of the logs was read", true));
         }
         return oldest;
     }
@@ -83,7 +86,8 @@ public record Planner(
                 .filter(tail -> tail.getValue().gap()
                         && floors.get(tail.getKey()) < tail.getValue().from())
                 .findFirst()
-                .map(tail -> new NoRecoveryPoint(missing(tail.getKey(), tail.getValue())));
+                .map(tail ->
+                        new NoRecoveryPoint(RecoveryCause.RECORDS_MISSING, missing(tail.getKey(), tail.getValue())));
     }
 
     private String missing(int partition, Tail tail) {
@@ -119,6 +123,7 @@ public record Planner(
                 firstUndone = Math.min(firstUndone, one.prepared());
                 if (one.prepared() <= anchor + 1) {
                     throw new NoRecoveryPoint(
+                            RecoveryCause.OPEN_TRANSACTION,
                             "a transaction of '" + one.transaction().label()
                                     + "' cannot be kept, and is too old to be undone",
                             true);
@@ -144,6 +149,7 @@ public record Planner(
         for (Ordering.Limits order : survivors.limits()) {
             if (order.round() < anchor) {
                 throw new NoRecoveryPoint(
+                        RecoveryCause.ORDER,
                         OrderSetting.KEY + " needs an older point than the journal has. If this persists,"
                                 + " check that the orders agree, and that no transaction leads from a later stage to an earlier one",
                         true);
@@ -154,8 +160,10 @@ public record Planner(
                 long bound = order.bound(end.getKey());
                 // A log start offset need not be a batch boundary.
                 if (bound < logStart && end.getValue().offset() == logStart) {
-                    throw new NoRecoveryPoint(OrderSetting.KEY + " needs a truncation to offset " + bound + ", but "
-                            + deleted(end.getKey()));
+                    throw new NoRecoveryPoint(
+                            RecoveryCause.ORDER,
+                            OrderSetting.KEY + " needs a truncation to offset " + bound + ", but "
+                                    + deleted(end.getKey()));
                 }
             }
         }

@@ -4,6 +4,8 @@ package io.kmirrord.daemon.consistent.plan;
 import io.kmirrord.daemon.consistent.plan.Links.TopicSet;
 import io.kmirrord.daemon.consistent.plan.Slices.Slice;
 import io.kmirrord.statemachine.settings.StreamsTopics;
+import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statetopic.TopicOrder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -135,23 +137,25 @@ public final class PointSearch {
     /** Goes back until a plan succeeds. The reason of the first attempt is the one that keeps the set from a newer point. */
     private Verdict alone(TopicSet set) {
         Map<Integer, Long> usable = new HashMap<>();
-        Optional<String> reason = Optional.empty();
+        Optional<RecoveryProblem> reason = Optional.empty();
         int span = replicated(set.topics(), usable, newest());
         // A set that lags is old for that reason, whatever else its first attempts meet.
-        Optional<String> lags =
+        Optional<RecoveryProblem> lags =
                 span >= 0 && isOld(spans.get(span).atMs()) ? Optional.of(lag(set.topics(), span)) : Optional.empty();
         for (int attempt = 0; span >= 0; attempt++) {
             if (rules.late().getAsBoolean()) {
                 return new Verdict.Blocked(
-                        List.of(set), reason.orElse("the search for a recovery point took too long"), true);
+                        List.of(set),
+                        reason.orElse(new RecoveryProblem(RecoveryCause.TIMED_OUT, RecoveryCause.TIMED_OUT.text())),
+                        true);
             }
             try {
                 return plan(List.of(set), span, usable, lags.isPresent() ? lags : reason);
             } catch (NoRecoveryPoint e) {
                 reason = Optional.of(reason.orElse(
                         e.longerTailsMayHelp() && !isAboveLimits(set, spans.get(span))
-                                ? lag(set.topics(), span) + "; a connected topic is no longer kept for a point that old"
-                                : e.reason()));
+                                ? outrun(lag(set.topics(), span))
+                                : new RecoveryProblem(e.kind(), e.reason())));
             }
             if (holes.isEmpty() || attempt >= SMALL_STEPS) {
                 int earlier = earlier(set, span, attempt);
@@ -166,6 +170,10 @@ public final class PointSearch {
             span = replicated(set.topics(), usable, span);
         }
         return new Verdict.Blocked(List.of(set), reason.orElseGet(() -> lag(set.topics(), 0)), false);
+    }
+
+    private static RecoveryProblem outrun(RecoveryProblem lag) {
+        return lag.withText(lag.text() + "; a connected topic is no longer kept for a point that old");
     }
 
     /** Returns the span to try next, without passing the one in which the cleaner limits show the last point that was found. */
@@ -235,7 +243,7 @@ public final class PointSearch {
     }
 
     /** Returns why the topics have no point in the span {@code from} or later. */
-    private String lag(List<String> names, int from) {
+    private RecoveryProblem lag(List<String> names, int from) {
         List<Integer> own = numbers(names);
         Span last = spans.get(newest());
         for (int number : own) {
@@ -249,15 +257,23 @@ public final class PointSearch {
                 TopicPartition partition = partitions.get(number);
                 if (span.end(number) > logs.end(partition)) {
                     return isStarted(partition.topic())
-                            ? "partition " + partition + " ends at offset " + logs.end(partition)
-                                    + " on the destination, and the source had reached offset " + span.end(number)
-                                    + " at "
-                                    + Instant.ofEpochMilli(span.atMs())
-                            : "topic '" + partition.topic() + "' matches the mirror but is not replicated";
+                            ? new RecoveryProblem(
+                                    RecoveryCause.LAG,
+                                    partition.topic(),
+                                    "partition " + partition + " ends at offset " + logs.end(partition)
+                                            + " on the destination, and the source had reached offset "
+                                            + span.end(number)
+                                            + " at "
+                                            + Instant.ofEpochMilli(span.atMs()))
+                            : new RecoveryProblem(
+                                    RecoveryCause.NOT_REPLICATED,
+                                    partition.topic(),
+                                    "topic '" + partition.topic() + "' matches the mirror but is not replicated");
                 }
             }
         }
-        return "the recording ends at " + Instant.ofEpochMilli(last.lastMs());
+        return new RecoveryProblem(
+                RecoveryCause.NOT_RECORDED, "the recording ends at " + Instant.ofEpochMilli(last.lastMs()));
     }
 
     private boolean isStarted(String name) {
@@ -265,15 +281,25 @@ public final class PointSearch {
                 .anyMatch(topic -> topic.name().equals(name) && !topic.id().equals(Round.Topic.NOT_STARTED));
     }
 
-    private static String absence(TopicPartition partition, Span span) {
+    private static RecoveryProblem absence(TopicPartition partition, Span span) {
         Round.Absence absence = span.absence(partition.topic());
         if (absence == Round.Absence.RECREATED) {
-            return "topic '" + partition.topic() + "' was recreated on the source, and the new topic is not replicated";
+            return new RecoveryProblem(
+                    RecoveryCause.NOT_REPLICATED,
+                    partition.topic(),
+                    "topic '" + partition.topic()
+                            + "' was recreated on the source, and the new topic is not replicated");
         }
         return absence == Round.Absence.OPEN_TRANSACTION
-                ? "a transaction that uses partition " + partition + " has been open since the recording started;"
-                        + " kafka-transactions.sh describe-producers names its producer"
-                : "the source does not report the end offset of partition " + partition;
+                ? new RecoveryProblem(
+                        RecoveryCause.OPEN_TRANSACTION,
+                        partition.topic(),
+                        "a transaction that uses partition " + partition + " has been open since the recording started;"
+                                + " kafka-transactions.sh describe-producers names its producer")
+                : new RecoveryProblem(
+                        RecoveryCause.NOT_RECORDED,
+                        partition.topic(),
+                        "the source does not report the end offset of partition " + partition);
     }
 
     /**
@@ -282,7 +308,8 @@ public final class PointSearch {
      * @param usable lower ends than those of the logs, by partition
      * @param failed why no later point exists, if an attempt has shown it
      */
-    private Verdict.Point plan(List<TopicSet> sets, int span, Map<Integer, Long> usable, Optional<String> failed)
+    private Verdict.Point plan(
+            List<TopicSet> sets, int span, Map<Integer, Long> usable, Optional<RecoveryProblem> failed)
             throws NoRecoveryPoint {
         holes.clear();
         List<String> names = names(sets);
@@ -304,7 +331,7 @@ public final class PointSearch {
                 plan(history, slice, own, ordering(present, most == newest() && slice.last() < newest() - 1));
         boolean old = isOld(plan.roundMs()) || plan.discardedMs() > rules.windowMs();
         Optional<String> caveat = old
-                ? failed.or(() -> Optional.of(lag(names, span)))
+                ? failed.or(() -> Optional.of(lag(names, span))).map(RecoveryProblem::text)
                 : plan.expired().stream().findFirst();
         return new Verdict.Point(sets, partitions, plan, deleted, spans.get(slice.first()), caveat);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.plan;
 
+import io.kmirrord.statemachine.view.RecoveryCause;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,7 @@ final class Slices {
         long bytes = spans.get(middle).bytes();
         if (bytes > MOST_BYTES) {
             throw new NoRecoveryPoint(
+                    RecoveryCause.TOO_LARGE,
                     "the journal has " + bytes + " bytes in a quarter of consistent.failover.window.ms; accepted: "
                             + MOST_BYTES + ". Lower that setting");
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent.plan;
 
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +37,11 @@ public sealed interface Verdict {
      *
      * @param undecided the search could not tell, so the evidence for an earlier point must be kept
      */
-    record Blocked(List<Links.TopicSet> sets, String reason, boolean undecided) implements Verdict {
+    record Blocked(List<Links.TopicSet> sets, RecoveryProblem problem, boolean undecided) implements Verdict {
+        public String reason() {
+            return problem.text();
+        }
+
         /**
          * Joins the verdicts of one set. The newest recording shows why it has no recent point, and the next other reason why
          * it has no old point either. An undecided search takes precedence over the newer ones.
@@ -55,7 +60,9 @@ public sealed interface Verdict {
                     .filter(older -> !older.equals(first.reason()))
                     .findFirst()
                     .map(older -> new Blocked(
-                            first.sets(), first.reason() + ". No earlier point remains: " + older, first.undecided()))
+                            first.sets(),
+                            first.problem().withText(first.reason() + ". No earlier point remains: " + older),
+                            first.undecided()))
                     .orElse(first);
         }
     }

@@ -71,7 +71,7 @@ final class ModelMirror {
                         source, journal.subList(0, Math.max(1, journal.size() - time.below(2))), replicas)
                 .find(topics)) {
             if (verdict instanceof Verdict.Blocked blocked) {
-                throw new NoRecoveryPoint(blocked.reason());
+                throw new NoRecoveryPoint(blocked.problem().cause(), blocked.reason());
             }
             points.add((Verdict.Point) verdict);
         }

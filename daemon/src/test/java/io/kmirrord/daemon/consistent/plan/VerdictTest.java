@@ -3,12 +3,14 @@ package io.kmirrord.daemon.consistent.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.statemachine.view.RecoveryProblem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class VerdictTest {
     private static Verdict.Blocked blocked(String reason, boolean undecided) {
-        return new Verdict.Blocked(List.of(), reason, undecided);
+        return new Verdict.Blocked(List.of(), new RecoveryProblem(RecoveryCause.LAG, reason), undecided);
     }
 
     @Test

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.statemachine.view;
+
+/**
+ * The reason why topics have no recent recovery point. Immutable.
+ *
+ * @param topic the one that causes it; empty if the cause is not known to lie in one topic
+ * @param text for operators; can name any topic, group or transactional id of both clusters
+ */
+public record RecoveryProblem(RecoveryCause cause, String topic, String text) {
+    public RecoveryProblem(RecoveryCause cause, String text) {
+        this(cause, "", text);
+    }
+
+    public RecoveryProblem withText(String other) {
+        return new RecoveryProblem(cause, topic, other);
+    }
+}
