@@ -206,7 +206,7 @@ public record PlanReport(
                 false);
         List<String> facts = new ArrayList<>();
         notes.forEach(note -> facts.add("warning: " + note));
-        facts.addAll(List.of(written(), transactions(), readiness(!waiting.isEmpty())));
+        facts.addAll(List.of(written(), transactions(), readiness(present, !waiting.isEmpty())));
         facts.addAll(screen.some(groups.stream()
                 .filter(group -> all || !SyncReason.isProblem(group.reason()))
                 .map(group -> "offsets not synced: group " + group.name() + " " + group.text())
@@ -285,17 +285,21 @@ public record PlanReport(
                 : "if the source is lost, " + failover;
     }
 
-    private String readiness(boolean waiting) {
+    private String readiness(List<TopicReport> present, boolean waiting) {
         if (waiting) {
             return isPromotion()
                     ? "promote waits up to --timeout for partitions that lack a leader, a daemon or in-sync replicas"
                     : "partitions that lack a leader, a daemon or in-sync replicas become writable automatically once they have them";
         }
         String every = blocked.isEmpty() ? "every partition" : "every existing partition";
-        return readinessUnknown == 0
+        Set<String> existing = present.stream().map(TopicReport::topic).collect(Collectors.toSet());
+        long unchecked = assessed.evidence().partitions().stream()
+                .filter(one -> existing.contains(one.topic()) && one.local().isMinIsrUnknown())
+                .count();
+        return unchecked == 0
                 ? every + " has a leader, a running daemon and enough in-sync replicas"
                 : every + " has a leader and a running daemon; min.insync.replicas could not be checked for "
-                        + Plural.of(readinessUnknown, "partition");
+                        + Plural.of(unchecked, "partition");
     }
 
     private String transactions() {

@@ -25,9 +25,6 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.TopicPatterns;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +41,9 @@ final class Scene {
     private static final long NOW_MS = FakeCluster.NOW_MS;
     private static final long END = 1_200;
 
+    /** Not a temporary file, because remedies print its path. */
+    private static final String CLUSTERS = "src/test/resources/east-west.properties";
+
     final FakeCluster east = new FakeCluster();
     final FakeCluster west = new FakeCluster();
     /** Reasons for which the coordinator's comparison fails. */
@@ -53,12 +53,10 @@ final class Scene {
 
     private final Map<String, List<Skipped>> reports = new TreeMap<>();
     private final Map<String, SourceSurvey.Topic> surveyed = new TreeMap<>();
-    private final Path clusters;
+
     private boolean dead;
 
-    Scene(Path dir, boolean consistent) throws IOException {
-        clusters = Files.writeString(
-                dir.resolve("clusters"), "east.bootstrap.servers=e:9092\nwest.bootstrap.servers=w:9092\n");
+    Scene(boolean consistent) {
         east.state.clusterId("east-id");
         west.state.clusterId("west-id");
         east.connectTo("w:9092", west);
@@ -86,9 +84,7 @@ final class Scene {
 
     FakeCluster.Run run(String line) {
         return east.runOnTerminal(
-                COLUMNS,
-                Map.of(NamedCluster.FILE_VARIABLE, clusters.toString()),
-                ("--cluster east " + line).split(" ", -1));
+                COLUMNS, Map.of(NamedCluster.FILE_VARIABLE, CLUSTERS), ("--cluster east " + line).split(" ", -1));
     }
 
     void mirrored(String topic) {

@@ -12,7 +12,6 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -20,7 +19,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,15 +44,12 @@ final class ScreensTest {
             "plan failback west --peer west",
             "failback west");
 
-    @TempDir
-    Path dir;
-
     @ParameterizedTest
     @CsvSource({"healthy, 0, false", "dead-source, 0, true", "5-damaged, 1, false", "1000-damaged, 200, false"})
     void everyCommandFitsOneScreen(String name, int damaged, boolean dead) throws IOException {
         List<String> screens = new ArrayList<>();
         for (String command : COMMANDS) {
-            Scene scene = new Scene(dir, command.endsWith("--consistent"));
+            Scene scene = new Scene(command.endsWith("--consistent"));
             scene.damage(damaged);
             if (dead) {
                 scene.killSource();
@@ -92,22 +87,22 @@ final class ScreensTest {
         return scene.run(line).out().replaceAll("\\s+", " ");
     }
 
-    private Scene damaged(int each) throws IOException {
-        Scene scene = new Scene(dir, false);
+    private Scene damaged(int each) {
+        Scene scene = new Scene(false);
         scene.damage(each);
         return scene;
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"describe west", "plan failover west", "failover west --yes"})
-    void allListsWhatASummaryCounts(String command) throws IOException {
+    void allListsWhatASummaryCounts(String command) {
         assertThat(text(damaged(20), command)).contains("20 topics").doesNotContain("table119", "RETAINS_LESS");
         assertThat(text(damaged(20), command + " --all")).contains("table119 has 119 older offsets", "RETAINS_LESS");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"describe west", "failover west --yes"})
-    void aSummaryKeepsEveryCause(String command) throws IOException {
+    void aSummaryKeepsEveryCause(String command) {
         Scene scene = damaged(20);
         List<FailureCode> codes = Stream.of(FailureCode.values())
                 .filter(code -> code != FailureCode.SOURCE_UNREACHABLE)
@@ -125,7 +120,7 @@ final class ScreensTest {
     }
 
     @Test
-    void aRareFailureIsListedAmongManyWaitingPartitions() throws IOException {
+    void aRareFailureIsListedAmongManyWaitingPartitions() {
         Scene scene = damaged(0);
         IntStream.range(0, 100).forEach(number -> scene.mirrored("a" + number));
         scene.east.state.react(
@@ -140,8 +135,8 @@ final class ScreensTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"describe west", "plan failover west", "plan failover west --consistent", "failover west --yes"})
-    void anUnknownLossIsNotZero(String command) throws IOException {
-        Scene scene = new Scene(dir, true);
+    void anUnknownLossIsNotZero(String command) {
+        Scene scene = new Scene(true);
         scene.east.progress.clear();
         if (!command.endsWith("--consistent")) {
             scene.east.state.lead(StatePartitions.of("west"), 3);
@@ -160,9 +155,9 @@ final class ScreensTest {
                 "failover west --drill",
                 "stop west --yes"
             })
-    void aPlainFailoverNamesTheProtectionThatItIgnores(String command) throws IOException {
+    void aPlainFailoverNamesTheProtectionThatItIgnores(String command) {
         for (boolean enabled : List.of(true, false)) {
-            Scene scene = new Scene(dir, enabled);
+            Scene scene = new Scene(enabled);
             scene.east.type("no");
             String text = text(scene, command);
             assertThat(text.contains("only `failover --consistent` applies it"))
@@ -182,13 +177,13 @@ final class ScreensTest {
                 "stop west",
                 "plan failover west"
             })
-    void aFailoverDoesNotGiveTheAdviceForAStandby(String command) throws IOException {
+    void aFailoverDoesNotGiveTheAdviceForAStandby(String command) {
         assertThat(text(damaged(1), command)).contains("100 older offsets").doesNotContain("--accept", "from scratch");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDeletedTopicIsNeitherMirroringNorAboutToOpen(boolean replaced) throws IOException {
+    void aDeletedTopicIsNeitherMirroringNorAboutToOpen(boolean replaced) {
         Scene scene = damaged(0);
         scene.east.topics.compute("orders", (name, topic) -> replaced ? Samples.facts("another", 1) : null);
         assertThat(text(scene, "describe west --all"))
@@ -201,14 +196,14 @@ final class ScreensTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"start west --topics orders", "end-drill west --yes"})
-    void theGenerationIsPrintedOnce(String command) throws IOException {
+    void theGenerationIsPrintedOnce(String command) {
         Scene scene = damaged(0);
         scene.run("failover west --drill");
         assertThat(text(scene, command)).containsOnlyOnce("generation");
     }
 
     @Test
-    void aDeadSourceIsPrintedOnce() throws IOException {
+    void aDeadSourceIsPrintedOnce() {
         Scene scene = damaged(0);
         scene.killSource();
         assertThat(text(scene, "describe west")).containsOnlyOnce("no response").doesNotContain("no broker");
@@ -225,7 +220,7 @@ final class ScreensTest {
         "promote west, false",
         "pause west --timeout 1ms, false"
     })
-    void aTimeoutNamesTheFullDisk(String command, boolean closed) throws IOException {
+    void aTimeoutNamesTheFullDisk(String command, boolean closed) {
         Scene scene = damaged(0);
         scene.report(MirrorReports.DISKS, new Skipped("directory", DISK, "DISK_LOW", "has reached disk.floor.bytes"));
         scene.store();
