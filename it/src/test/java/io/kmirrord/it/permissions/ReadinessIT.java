@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.it.permissions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.it.fixture.Committed;
+import io.kmirrord.it.fixture.Console;
+import io.kmirrord.it.fixture.Metrics;
+import io.kmirrord.it.fixture.Records;
+import io.kmirrord.it.fixture.ToolRun;
+import io.kmirrord.testkit.cluster.KafkaClassPath;
+import io.kmirrord.testkit.cluster.KafkaNode;
+import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.security.SecretFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * An operator with the permissions of the security guide starts a default mirror, does only what {@code check} prints, and then loses the
+ * source. The printed commands run through a shell's word splitting and Kafka's own tools.
+ */
+@Tag("applications")
+final class ReadinessIT {
+    private static final Map<String, String> TOOLS = Map.of(
+            "kafka-acls.sh",
+            "org.apache.kafka.tools.AclCommand",
+            "kafka-configs.sh",
+            "org.apache.kafka.tools.ConfigCommand");
+
+    @RegisterExtension
+    static final Clusters CLUSTERS = new Clusters();
+
+    private static SecuredDestination west;
+    private static SecuredDestination east;
+    private static Path named;
+
+    private final List<String> lines = new ArrayList<>();
+
+    @BeforeAll
+    static void install() throws Exception {
+        List<SecuredDestination> sites = CLUSTERS.both(
+                () -> SecuredDestination.start(CLUSTERS, "west", Map.of()),
+                () -> SecuredDestination.start(CLUSTERS, "east", Map.of("discovery.interval.ms", "5000")),
+                List::of);
+        west = sites.get(0);
+        east = sites.get(1);
+        Shop.admit(west.cluster());
+        west.serveAsSourceOf(east);
+        east.serveAsSourceOf(west);
+        named = Files.writeString(
+                CLUSTERS.dir().resolve("clusters.properties"),
+                west.definition(SecuredDestination.OPERATOR) + east.definition(SecuredDestination.OPERATOR));
+        Records.create(west.cluster(), Shop.LINES, 1, 1);
+        Records.create(west.cluster(), Shop.COUNTS, 1, 1);
+    }
+
+    @Test
+    void whatCheckPrintsIsEnoughForADisaster() throws Exception {
+        String failover;
+        try (Shop shop = new Shop(west)) {
+            shop.copy(append());
+            awaitEveryLineCounted(west);
+            run("mirrorctl create west --source west --topics 'orders-.*'");
+            assertThat(run("mirrorctl start west")).contains("mirrorctl check west");
+            failover = prepare();
+
+            // Connect's offsets and the counts get ahead of their input.
+            run("mirrorctl pause west --topics " + Shop.LINES);
+            String position = "{\"position\":" + Files.size(append()) + "}";
+            soon().untilAsserted(() -> {
+                assertThat(values(east, Shop.OFFSETS)).contains(position);
+                assertThat(values(east, Shop.COUNTS)).hasSameSizeAs(lines);
+            });
+        }
+        west.cluster().brokers().forEach(KafkaNode::kill);
+        west.daemon().close();
+        Console outage = console("mirrorctl check west");
+
+        assertThat(run("mirrorctl " + failover + " west --yes")).contains("truncated");
+        CLUSTERS.manage(new Shop(east));
+        append();
+        awaitEveryLineCounted(east);
+        assertThat(outage.exitCode()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(outage.out())
+                .contains("the source cannot be read")
+                .doesNotContain("Exception", "address map", "address.map", "mirrorctl config");
+    }
+
+    /** Returns the command that the report names for the disaster. */
+    private static String prepare() throws Exception {
+        soon().until(() -> !values(east, Shop.COUNTS).isEmpty());
+        String first = run("mirrorctl check west");
+        assertThat(first)
+                .contains(
+                        "transactions:",
+                        "order:",
+                        "acls:",
+                        "users:",
+                        "auto-create:",
+                        "failback, switchover:",
+                        "drill:",
+                        "quotas (unknown):");
+        assertThat(first.lines()).hasSizeLessThan(40);
+        soon().untilAsserted(() -> assertThat(run("mirrorctl describe west")).contains("Not ready for a disaster"));
+        soon().until(() -> openItems() == 8);
+        follow(first);
+        // The quotas were unreadable until the first round granted the permission.
+        follow(soon().until(() -> console("mirrorctl check west").out(), report -> report.contains("quotas:")));
+        soon().untilAsserted(() ->
+                assertThat(run("mirrorctl check west --strict")).contains("Ready for a disaster: 15 ready"));
+        soon().untilAsserted(
+                        () -> assertThat(run("mirrorctl describe west")).doesNotContain("Not ready for a disaster"));
+        assertThat(openItems()).isZero();
+        return printed(first, "use `(.*?)` in a disaster").get(0);
+    }
+
+    private static void follow(String report) throws Exception {
+        for (String command : printed(report, "(?m)^ +on the source: (.*)")) {
+            tool(west, command);
+        }
+        for (String command : printed(report, "(?m)^ +on the destination: (.*)")) {
+            tool(east, command.replace("PASSWORD", Shop.PASSWORD));
+        }
+        for (String command : printed(report, "`(mirrorctl plan .*?)`")) {
+            run(command);
+        }
+        for (String command : printed(report, "`(mirrorctl (?:failover|end-drill) .*?)`")) {
+            run(command.replace("TOPIC", Shop.LINES) + " --yes");
+        }
+        for (String line : printed(report, "source profile on every host: (.*)")) {
+            east.profiles()
+                    .file(
+                            "west.properties",
+                            Files.readString(east.profiles().dir().resolve("west.properties")) + line + "\n");
+        }
+        for (String key : printed(report, "Set (\\S+)=false on these destination brokers")) {
+            east.cluster()
+                    .brokers()
+                    .forEach(broker -> broker.reconfigure(options -> options.property(key, "false"))
+                            .restart());
+        }
+        for (String setting : printed(report, "if you have any, and otherwise (\\S+)[.]")) {
+            run("mirrorctl config west --set " + setting);
+        }
+        for (String command : printed(report, "(?m)^  (mirrorctl config .*)")) {
+            run(command);
+        }
+    }
+
+    private static List<String> printed(String report, String pattern) {
+        return Pattern.compile(pattern)
+                .matcher(report)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    private static List<String> words(String command) throws Exception {
+        return new ArrayList<>(ToolRun.program("sh", "-c", "printf '%s\\n' " + command)
+                .out()
+                .lines()
+                .toList());
+    }
+
+    private static void tool(SecuredDestination site, String command) throws Exception {
+        Path config = site.cluster().dir().resolve("users").resolve(UUID.randomUUID() + ".properties");
+        List<String> words = words(command);
+        words.set(0, Objects.requireNonNull(TOOLS.get(words.get(0)), command));
+        words.addAll(List.of(
+                "--bootstrap-server",
+                site.cluster().bootstrapServers(),
+                "--command-config",
+                SecretFile.write(config, site.cluster().client()).toString()));
+        List<Path> classPath =
+                new ArrayList<>(KafkaClassPath.broker(site.cluster().version()));
+        classPath.addAll(KafkaClassPath.tools(site.cluster().version()));
+        ToolRun run = ToolRun.main(classPath, "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC", words.toArray(String[]::new));
+        assertThat(run.exitCode()).as("%s: %s", command, run).isZero();
+    }
+
+    /** Keeps a transcript, from which docs/start/prepare.md takes its output. */
+    private static Console console(String command) throws Exception {
+        List<String> words = words(command);
+        words.set(0, "--cluster=east");
+        Console console = Console.in(Map.of("MIRRORCTL_CLUSTERS", named.toString()), words.toArray(String[]::new));
+        Files.writeString(
+                CLUSTERS.dir().resolveSibling("readiness-transcript.txt"),
+                "$ " + command + "\n" + console.err() + console.out(),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+        return console;
+    }
+
+    private static String run(String command) throws Exception {
+        Console console = console(command);
+        assertThat(console.exitCode()).as("%s: %s", command, console).isZero();
+        return console.out() + console.err();
+    }
+
+    private static double openItems() {
+        return Metrics.sum(List.of(east.daemon()), "kmirrord_mirror_readiness_items{mirror=\"west\",status=\"open\"}");
+    }
+
+    private Path append() throws IOException {
+        List<String> more = IntStream.range(lines.size(), lines.size() + 20)
+                .mapToObj(number -> "line " + number)
+                .toList();
+        lines.addAll(more);
+        return Files.write(CLUSTERS.dir().resolve("input"), more, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    /** Connect may repeat a line, but Streams must count each record once. */
+    private void awaitEveryLineCounted(SecuredDestination site) {
+        soon().untilAsserted(() -> {
+            List<String> records = values(site, Shop.LINES);
+            assertThat(records).hasSameElementsAs(lines);
+            assertThat(values(site, Shop.COUNTS))
+                    .isEqualTo(IntStream.rangeClosed(1, records.size())
+                            .mapToObj(Integer::toString)
+                            .toList());
+        });
+    }
+
+    private static List<String> values(SecuredDestination site, String topic) {
+        return Committed.records(site.cluster(), topic).stream()
+                .map(ConsumerRecord::value)
+                .toList();
+    }
+
+    private static ConditionFactory soon() {
+        return await().atMost(Duration.ofSeconds(150)).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(3));
+    }
+}
