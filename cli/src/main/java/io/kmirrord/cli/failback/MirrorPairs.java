@@ -6,7 +6,6 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -27,6 +26,8 @@ import java.util.stream.Stream;
  * could not be switched back separately. The pairs follow from the topics, so they need no stored link. Immutable.
  */
 final class MirrorPairs {
+    private static final int MAX_NAME = 100;
+
     private final Direction direction;
     private final Map<String, MirrorTopic> onActive;
     private final Map<String, MirrorTopic> onReturned;
@@ -135,7 +136,10 @@ final class MirrorPairs {
         String cluster = direction.active().name();
         String longer = cluster + "-" + forward.mirror();
         boolean plain = isMain(forward) && direction.returned().mirror(cluster).isEmpty();
-        return plain || !Names.isMirror(longer) ? cluster : longer;
+        if (plain) {
+            return cluster;
+        }
+        return longer.length() <= MAX_NAME ? longer : "%.91s-%08x".formatted(longer, longer.hashCode());
     }
 
     /** The main mirror of a source is the one with its name, or else the oldest. */

@@ -335,4 +335,14 @@ final class RoundTripTest {
         assertThat(reverse(east, "payments", west, "payments")).isEqualTo("east-payments");
         assertThat(reverse(east, "west", west, "orders")).isEqualTo("east");
     }
+
+    @Test
+    void aMirrorWithALongNameDoesNotTakeThePlainOne() {
+        topics.addAll(List.of("a-1", "b-1"));
+        String longest = "b".repeat(100);
+        east.create("a", west, Map.of(), "a-.*");
+        east.create(longest, west, Map.of(), "b-.*");
+        assertThat(reverse(east, longest, west, "b-1")).matches("east-b{86}-[0-9a-f]{8}");
+        assertThat(reverse(east, "a", west, "a-1")).isEqualTo("east");
+    }
 }
