@@ -68,7 +68,7 @@ public final class CliException extends RuntimeException {
         return error == null ? this : new CliException(error, detail, remedy, code, recovery);
     }
 
-    /** Returns the name of a {@link io.kmirrord.statemachine.RefusalCode}, null if no coordinator rejected a start. */
+    /** Returns the code with which a coordinator rejected a start or promotion, otherwise null. */
     public @Nullable String reason() {
         return reason;
     }

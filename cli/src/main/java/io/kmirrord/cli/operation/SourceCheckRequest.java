@@ -86,7 +86,9 @@ public record SourceCheckRequest(Invocation call, Duration timeout, boolean advi
         String rejected = details.get(DaemonRequest.CheckRequest.START_REJECTED);
         if (rejected != null) {
             call.note(report.summary() + ", but the destination checks failed; nothing was changed");
-            throw CliError.REFUSED_BY_DAEMON.with("preview", report.mirror(), rejected, "");
+            throw CliError.REFUSED_BY_DAEMON
+                    .with("preview", report.mirror(), rejected, "")
+                    .withReason(details.get("code"));
         }
         String untested = details.getOrDefault(
                 DaemonRequest.CheckRequest.START_ACCEPTED,

@@ -4,6 +4,7 @@ package io.kmirrord.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.ReadinessReport;
@@ -53,7 +54,7 @@ final class TeamReasonsTest extends ApiFixture {
     private void respond(boolean done, String message, Map<String, String> details) {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request key && record.value() != null
                 ? List.of(new StateRecord(
-                        new RecordKey.RequestOutcome("west", key.requestId()),
+                        new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
                         new RecordValue.Outcome(done, message, 1, nowMs, details)))
                 : List.of());
     }
@@ -255,6 +256,31 @@ final class TeamReasonsTest extends ApiFixture {
         assertThat(run("owner", "POST mirrors/west/end-drill {'yes':true}", "end")
                         .text())
                 .contains(RefusalCode.ACTIVE_CONSUMERS.meaning())
+                .doesNotContain(HIDDEN)
+                .doesNotContain(Disclosure.WITHHELD);
+    }
+
+    @Test
+    void theFirstCheckSaysWhyTheStartWouldFail() {
+        cluster.state.seed(Samples.mirror("merge", "other"));
+        respond(
+                true,
+                "1 topic",
+                Map.of(DaemonRequest.CheckRequest.START_REJECTED, QUOTE, "code", "EXISTS_AT_DESTINATION"));
+        assertThat(run("owner", "POST mirrors/merge/check", "key").text())
+                .contains(RefusalCode.EXISTS_AT_DESTINATION.meaning())
+                .doesNotContain(HIDDEN)
+                .doesNotContain(Disclosure.WITHHELD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LAG", "NOT_MIRRORING"})
+    void aRejectedPromotionHasItsCause(String code) {
+        Surveys.coordinate(cluster);
+        respond(false, QUOTE, Map.of("code", code));
+        assertThat(run("owner", "POST mirrors/west/promote {'yes':true,'timeout':'5s'}", "key")
+                        .text())
+                .contains("was not promoted: ", code)
                 .doesNotContain(HIDDEN)
                 .doesNotContain(Disclosure.WITHHELD);
     }

@@ -166,7 +166,7 @@ public final class PromoteRun {
                         call.mirror(),
                         check.withUncompared(MoveCheck.obstacles(outcome)))
                 : CliError.REFUSED_BY_DAEMON.with(VERB, call.mirror(), outcome.message(), "");
-        throw carried.rejected(destination, failure, outcome.message());
+        throw carried.rejected(destination, failure.withReason(outcome.details().get("code")), outcome.message());
     }
 
     /** Adds the comparison with the source to the report of the stop. The source is not fenced, so it may have changed. */

@@ -18,6 +18,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.settings.MirrorSettings;
@@ -71,17 +72,19 @@ public final class StartCheck {
         try {
             return details(preview());
         } catch (NoAnswerException e) {
-            return rejected("the destination checks failed: " + e.getMessage());
+            return rejected(
+                    RefusalCode.DESTINATION_UNREADABLE.name(), "the destination checks failed: " + e.getMessage());
         }
     }
 
     private Map<String, String> details(RecordValue.Outcome preview) {
+        String code = preview.details().getOrDefault("code", RefusalCode.NOT_CREATED.name());
         String refused = preview.details().get("refused");
         if (!preview.done()) {
-            return rejected("the start would be rejected: " + preview.message());
+            return rejected(code, "the start would be rejected: " + preview.message());
         }
         if (refused != null) {
-            return rejected("the start would leave out " + refused + ": " + preview.message());
+            return rejected(code, "the start would leave out " + refused + ": " + preview.message());
         }
         String untested = preview.details().get(DaemonRequest.StartPreview.UNTESTED);
         Map<String, String> details = new HashMap<>(retention(preview));
@@ -111,8 +114,10 @@ public final class StartCheck {
         return SourceConfigs.read(calls, settings.get().configs(), sample).details();
     }
 
-    private Map<String, String> rejected(String why) {
+    private Map<String, String> rejected(String code, String why) {
         return Map.of(
+                "code",
+                code,
                 DaemonRequest.CheckRequest.START_REJECTED,
                 DaemonsPrincipal.named(why, calls.state().writer()));
     }

@@ -116,6 +116,7 @@ final class StartCheckTest {
         assertThat(check()).isEqualTo(Map.of(START_ACCEPTED, ""));
         site.destination.undrained(Map.of(1, new Undrained(true, "CLUSTER_AUTHORIZATION_FAILED")));
         assertThat(check().get(START_REJECTED)).contains("IdempotentWrite");
+        assertThat(check()).containsEntry("code", "PRODUCER_IDS_UNAUTHORIZED");
         site.controller.refuse("no controller");
         assertThat(check().get(START_REJECTED)).contains("cannot reserve producer ids");
         assertThat(site.bridge.requests(Request.ValidateTopic.class)).isEmpty();
