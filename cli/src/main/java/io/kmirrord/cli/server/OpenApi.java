@@ -107,6 +107,7 @@ final class OpenApi {
         };
         String difference = switch (field) {
             case YES -> " The API requires it unless dryRun is set.";
+            case RATE, CONFIRM_CONSUMERS -> " The API accepts it only from administrators.";
             case TIMEOUT -> " The API accepts at most 1h, and its dry runs wait no longer than the default.";
             case TOPICS, EXCLUDE -> " The API takes one per element, and patterns only from administrators.";
             default -> field.kind == Field.Kind.LIST ? " The API takes one per element." : "";
