@@ -89,12 +89,16 @@ public final class DefinitionLimits {
         }
     }
 
-    /** Returns the nodes whose daemons lack a capability. The last heartbeat of a removed node remains, so only the last hour counts. */
+    /**
+     * Returns the nodes whose daemons lack a capability. The last heartbeat of a removed node remains, so only the last hour counts.
+     * A daemon of any release lists no capability while it refuses to start.
+     */
     public static List<String> daemonsWithout(StateView view, String capability, long nowMs) {
         return view.heartbeats().entrySet().stream()
                 .filter(node ->
                         nowMs - node.getValue().atMs() < Duration.ofHours(1).toMillis()
-                                && node.getValue().problem().isEmpty()
+                                && (node.getValue().problem().isEmpty()
+                                        || !node.getValue().requests().isEmpty())
                                 && !node.getValue().requests().contains(capability))
                 .map(node -> node.getKey().toString())
                 .toList();

@@ -207,6 +207,20 @@ final class ReadinessCommandTest {
         assertThat(cluster.run("config", "west", "--set", "check.dismissed=drill")
                         .err())
                 .contains("would stop replicating: 2");
+        cluster.state.seed(new StateRecord(
+                new RecordKey.Heartbeat(2),
+                new RecordValue.Heartbeat(
+                        2,
+                        "h",
+                        "0.4.0",
+                        false,
+                        FakeCluster.NOW_MS,
+                        "its bridge is not linked",
+                        null,
+                        List.of("SyncRequest"))));
+        assertThat(cluster.run("config", "west", "--set", "check.dismissed=drill")
+                        .err())
+                .contains("would stop replicating: 2");
         cluster.brokers = Set.of(1);
         cluster.state.seed(new StateRecord(new RecordKey.Heartbeat(2), null));
         assertThat(cluster.run("config", "west", "--set", "check.dismissed=dril")

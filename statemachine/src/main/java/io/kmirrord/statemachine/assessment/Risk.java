@@ -39,7 +39,11 @@ public enum Risk {
     ACLS_MANUAL(
             Status.OPEN,
             "applications would lack ACLs that cannot be synced safely",
-            "create them with kafka-acls.sh; an ALLOW on * includes kmirrord's topics and transactional ids"),
+            "create them with kafka-acls.sh, but keep kmirrord's topics and transactional ids closed to applications"),
+    ACLS_TOO_MANY(
+            Status.OPEN,
+            "applications would lack their ACLs, which are too many to list",
+            "select them with patterns in acls.include, and enable the sync, as acls.md describes"),
     NO_AUTHORIZER(
             Status.OPEN,
             "the destination has no authorizer, so every client could read and write",

@@ -37,7 +37,13 @@ record AclRules(Reads reads) {
     private static final String EVERYONE = "User:*";
 
     /** Names that a rule and a properties file can hold without a backslash. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9 ._:@=,/*+$-]+");
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9 ._:@=,/*+$-]{1,250}");
+
+    /** Characters of one pattern, below the limit of {@code TopicPatterns}. */
+    private static final int LONGEST_PATTERN = 900;
+
+    /** Characters of all rules, well below the limits of a setting and an outcome. */
+    private static final int LONGEST_RULES = 50_000;
 
     ReadinessItem acls() {
         Optional<Set<AclBinding>> source = reads.acls(Place.SOURCE);
@@ -63,12 +69,19 @@ record AclRules(Reads reads) {
         List<AclBinding> unsynced = missing.stream()
                 .filter(acl -> !settings.enabled() || !scope.means(acl) || !policy.allows(acl))
                 .toList();
-        List<AclBinding> syncable =
-                unsynced.stream().filter(AclRules::isSyncable).toList();
+        List<AclBinding> syncable = unsynced.stream().filter(this::isSyncable).toList();
         if (syncable.isEmpty()) {
-            return item(unsynced.isEmpty() ? Risk.ACLS_MISSING : Risk.ACLS_MANUAL, missing, topics);
+            return item(
+                    missing.stream().allMatch(this::isSyncable) ? Risk.ACLS_MISSING : Risk.ACLS_MANUAL,
+                    missing,
+                    topics);
         }
         String rules = rules(syncable, source.orElseThrow());
+        if (rules.length()
+                        + reads.facts.config().getOrDefault("acls.include", "").length()
+                > LONGEST_RULES) {
+            return item(Risk.ACLS_TOO_MANY, missing, topics);
+        }
         List<Step> steps = new ArrayList<>();
         if (!syncable.stream().allMatch(policy::allows)) {
             steps.add(new Step(Place.PROFILE, "acls.allowed=" + rules));
@@ -141,13 +154,32 @@ record AclRules(Reads reads) {
                 : topics.subMap(name, true, name, true).values();
     }
 
-    /** An ALLOW on all topics or transactional ids would let an application change the state topic or fence the daemons. */
-    private static boolean isSyncable(AclBinding acl) {
-        boolean includesOurs = acl.pattern().resourceType() != ResourceType.GROUP
-                && acl.pattern().name().equals(ANY);
-        return !(includesOurs && isAllow(acl))
+    /** The sync never adds a DENY for everyone. */
+    private boolean isSyncable(AclBinding acl) {
+        boolean harmful = isAllow(acl)
+                ? includesOurs(acl.pattern())
+                : acl.entry().principal().equals(EVERYONE);
+        return !harmful
                 && PLAIN.matcher(acl.pattern().name()).matches()
                 && PLAIN.matcher(acl.entry().principal()).matches();
+    }
+
+    /** An ALLOW on such a pattern would let an application change internal topics or fence the daemons. */
+    private boolean includesOurs(ResourcePattern pattern) {
+        String name = pattern.name();
+        List<String> ours = switch (pattern.resourceType()) {
+            case TOPIC ->
+                List.of(
+                        "__",
+                        reads.calls.parts().stateTopic(),
+                        reads.calls.parts().progressTopic());
+            case TRANSACTIONAL_ID -> List.of("kmirrord-");
+            default -> List.of();
+        };
+        return ours.stream()
+                .anyMatch(own -> name.equals(ANY)
+                        || name.startsWith(own)
+                        || (pattern.patternType() == PatternType.PREFIXED && own.startsWith(name)));
     }
 
     /** Selects the principals' DENYs too, without which an ALLOW would grant more than on the source. */
@@ -162,16 +194,15 @@ record AclRules(Reads reads) {
             }
             String word = type.name().toLowerCase(Locale.ROOT).replace('_', '-');
             Set<String> principals = principals(ofType.stream());
-            String names = ofType.stream()
+            List<String> names = alternatives(ofType.stream()
                     .filter(AclRules::isAllow)
                     .map(AclBinding::pattern)
                     .map(pattern ->
                             escaped(pattern.name()) + (pattern.patternType() == PatternType.PREFIXED ? ".*" : ""))
                     .distinct()
-                    .sorted()
-                    .collect(Collectors.joining("|"));
-            if (!names.isEmpty()) {
-                rules.add(word + ";" + names + ";*;*;" + anyOf(principals));
+                    .sorted());
+            for (String some : anyOf(principals)) {
+                names.forEach(pattern -> rules.add(word + ";" + pattern + ";*;*;" + some));
             }
             Set<String> denied =
                     principals(source.stream().filter(acl -> acl.pattern().resourceType() == type && !isAllow(acl)));
@@ -179,14 +210,29 @@ record AclRules(Reads reads) {
                 denied.removeIf(principal -> !principals.contains(principal) && !principal.equals(EVERYONE));
             }
             if (!denied.isEmpty()) {
-                rules.add(word + ";*;*;deny;" + (principals.contains(EVERYONE) ? ANY : anyOf(denied)));
+                (principals.contains(EVERYONE) ? List.of(ANY) : anyOf(denied))
+                        .forEach(some -> rules.add(word + ";*;*;deny;" + some));
             }
         }
         return String.join(",", rules);
     }
 
-    private static String anyOf(Set<String> principals) {
-        return principals.stream().map(AclRules::escaped).collect(Collectors.joining("|"));
+    private static List<String> anyOf(Set<String> principals) {
+        return alternatives(principals.stream().map(AclRules::escaped));
+    }
+
+    /** Joins patterns into as few as their length allows. */
+    private static List<String> alternatives(Stream<String> patterns) {
+        List<String> joined = new ArrayList<>();
+        for (String pattern : patterns.toList()) {
+            int last = joined.size() - 1;
+            if (last < 0 || joined.get(last).length() + pattern.length() >= LONGEST_PATTERN) {
+                joined.add(pattern);
+            } else {
+                joined.set(last, joined.get(last) + "|" + pattern);
+            }
+        }
+        return joined;
     }
 
     private static String escaped(String name) {

@@ -31,14 +31,19 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ReadinessJobTest {
     private final CoordinatorFixture site = new CoordinatorFixture();
@@ -156,6 +161,8 @@ final class ReadinessJobTest {
         AclScope scope = new AclScope(
                 new AclSettings(true, AclRule.list(config.getOrDefault("acls.include", "")), List.of(), 0));
         assertThat(source.fakeAcls().present()).filteredOn(scope::means).containsExactlyInAnyOrder(own);
+        expect(Precaution.ACLS, Risk.ACLS_MANUAL, "orders");
+        site.acls.put(own[2]);
         expect(Precaution.ACLS, Risk.ACLS_MISSING, "orders");
         site.acls.put(own);
         expect(Precaution.ACLS, Risk.NONE);
@@ -183,6 +190,38 @@ final class ReadinessJobTest {
         expect(Precaution.ACLS, Risk.NO_AUTHORIZER, "orders");
         source.fakeAcls().refuse(new AclRefusal(AclRefusal.Kind.DENIED, "denied"));
         expect(Precaution.ACLS, Risk.SOURCE_DENIED);
+    }
+
+    @Test
+    void prefixesOfOurOwnResourcesAreNotSynced() {
+        topic("_schemas", Desired.MIRRORING);
+        AccessControlEntry allow = FakeAcls.read("any", "User:app").entry();
+        source.fakeAcls()
+                .put(
+                        new AclBinding(new ResourcePattern(ResourceType.TOPIC, "_", PatternType.PREFIXED), allow),
+                        new AclBinding(
+                                new ResourcePattern(ResourceType.TRANSACTIONAL_ID, "k", PatternType.PREFIXED), allow));
+        assertThat(expect(Precaution.ACLS, Risk.ACLS_MANUAL, "_schemas").settings())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, ACLS_NOT_SYNCED, ACLS_MISSING", "2000, ACLS_TOO_MANY, ACLS_TOO_MANY"})
+    void manyNamesNeverMakeTheSettingsInvalid(int groups, Risk before, Risk after) {
+        for (int group = 0; group < groups; group++) {
+            String principal = "User:CN=application-" + group % 40 + ",OU=shop";
+            source.fakeAcls()
+                    .put(
+                            FakeAcls.read("orders", principal),
+                            FakeAcls.acl(
+                                    ResourceType.GROUP,
+                                    "shop.orders." + group,
+                                    principal,
+                                    AclOperation.READ,
+                                    AclPermissionType.ALLOW));
+        }
+        set(expect(Precaution.ACLS, before, "orders").settings());
+        expect(Precaution.ACLS, after, "orders");
     }
 
     @Test
