@@ -122,7 +122,8 @@ record PreparingCells(Preparing state, Now now) implements AligningCells {
     private boolean mustChangeFetchers(Aligner aligner, LocalLog log) {
         Memory memory = state.core().memory();
         int dle = state.core().leaderEpoch();
-        boolean sharesFetchers = log.everOpen()
+        // A topic that was created with its fence has an epoch entry too, so only offsets show that a log is older.
+        boolean sharesFetchers = log.leo() > 0
                 && log.replicas().size() > 1
                 && memory.touch() == Touch.UNTOUCHED
                 && dle == memory.openEpoch();

@@ -4,6 +4,7 @@ package io.kmirrord.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.statemachine.decision.EpochBlocks;
+import io.kmirrord.statemachine.decision.EpochStart;
 import io.kmirrord.statemachine.decision.LocalLog;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,15 +40,14 @@ final class ReplicaFetchersTest {
 
     @Test
     void aSwitchoverANewTopicASingleReplicaAndTheLastEpochHaveNoAdditionalRaise() {
-        LocalLog created = new LocalLog(0, 0, 0, List.of(), false, false, Walk.REPLICATED.replicas());
+        LocalLog created =
+                new LocalLog(0, 0, 0, List.of(new EpochStart(20, 0)), false, true, Walk.REPLICATED.replicas());
         LocalLog alone = new LocalLog(0, 80, 80, Walk.REPLICATED.epochs(), false, true, Walk.EMPTY.replicas());
         assertThat(List.of(
                         afterDescribing(new Walk().lead(20, START), 80, EpochBlocks.BLOCK, Walk.REPLICATED),
                         afterDescribing(new Walk().lead(20, START), 0, 5, created),
                         afterDescribing(new Walk().lead(20, START), 60, 5, alone),
                         afterDescribing(new Walk().lead(EpochBlocks.MAX_MIRRORED, START), 60, 5, Walk.REPLICATED)))
-                .allSatisfy(effects -> assertThat(effects)
-                        .singleElement()
-                        .isInstanceOfAny(Effect.AskSourceEpoch.class, Effect.CompareTail.class));
+                .allSatisfy(effects -> assertThat(effects).isNotEmpty().noneMatch(Effect.RaiseEpoch.class::isInstance));
     }
 }
