@@ -63,6 +63,11 @@ final class Effects {
                 : answered(partition, effect).thenApply(Optional::of);
     }
 
+    /** See {@link TruncationPacer#expedite}. */
+    void expedite(MirrorPartition partition) {
+        truncations.expedite(partition);
+    }
+
     /** See {@link TruncationPacer#withdraw}. */
     void withdraw(MirrorPartition partition) {
         truncations.withdraw(partition);

@@ -138,6 +138,13 @@ final class PartitionActor {
             close();
         }
         line.add(state, step.effects());
+        expediteIfStopping();
+    }
+
+    private void expediteIfStopping() {
+        if (state.name() == StateName.STOPPING) {
+            effects.expedite(partition);
+        }
     }
 
     /** The source lets this host in: what failed for want of that is tried again now. */
@@ -195,7 +202,9 @@ final class PartitionActor {
             metrics.gap(partition.id().mirror(), unused.without(gap.toOffset()) - unused.without(gap.fromOffset()));
             return done();
         }
-        return effects.run(partition, effect);
+        CompletableFuture<Optional<Event>> result = effects.run(partition, effect);
+        expediteIfStopping();
+        return result;
     }
 
     private static CompletableFuture<Optional<Event>> done() {

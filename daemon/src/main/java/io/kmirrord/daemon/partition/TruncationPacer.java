@@ -5,8 +5,11 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statetopic.kafka.Threads;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -31,8 +34,13 @@ final class TruncationPacer {
     private final BridgeEffects local;
     private final Executor threads = Threads.pool("kmirrord-truncate", AT_ONCE);
 
-    /** The results of the truncations that have not been sent. Guarded by this. */
-    private final Map<MirrorPartition, CompletableFuture<Response.Cut>> queued = new HashMap<>();
+    /** The truncations that have not been sent, oldest first. Guarded by this. */
+    private final Map<MirrorPartition, Queued> queued = new LinkedHashMap<>();
+
+    /** The queued partitions for which a stop waits. Guarded by this. */
+    private final Set<MirrorPartition> urgent = new LinkedHashSet<>();
+
+    private record Queued(Effect.Truncate effect, CompletableFuture<Response.Cut> result) {}
 
     TruncationPacer(BridgeEffects local) {
         this.local = local;
@@ -49,31 +57,44 @@ final class TruncationPacer {
 
     /** Cancels a truncation that has not been sent. One that has been sent precedes the partition's later requests in the bridge. */
     synchronized void withdraw(MirrorPartition partition) {
-        CompletableFuture<Response.Cut> result = queued.remove(partition);
-        if (result != null) {
-            result.cancel(false);
+        urgent.remove(partition);
+        Queued withdrawn = queued.remove(partition);
+        if (withdrawn != null) {
+            withdrawn.result().cancel(false);
+        }
+    }
+
+    /** Moves a partition's queued truncation, if any, ahead of the others, so that a failover does not wait for another mirror's failback. */
+    synchronized void expedite(MirrorPartition partition) {
+        if (queued.containsKey(partition)) {
+            urgent.add(partition);
         }
     }
 
     private synchronized CompletableFuture<Response.Cut> enqueue(MirrorPartition partition, Effect.Truncate effect) {
         CompletableFuture<Response.Cut> result = new CompletableFuture<>();
-        queued.put(partition, result);
-        threads.execute(() -> run(partition, effect, result));
+        queued.put(partition, new Queued(effect, result));
+        threads.execute(this::runNext);
         return result;
     }
 
-    private void run(MirrorPartition partition, Effect.Truncate effect, CompletableFuture<Response.Cut> result) {
-        try {
-            CompletableFuture<Response.Cut> sent;
-            synchronized (this) {
-                if (!queued.remove(partition, result)) {
-                    return;
-                }
-                sent = local.truncate(partition, effect);
+    private void runNext() {
+        MirrorPartition partition;
+        Queued next;
+        CompletableFuture<Response.Cut> sent;
+        synchronized (this) {
+            if (queued.isEmpty()) {
+                return;
             }
-            result.complete(sent.join());
+            partition = (urgent.isEmpty() ? queued.keySet() : urgent).iterator().next();
+            urgent.remove(partition);
+            next = Objects.requireNonNull(queued.remove(partition));
+            sent = local.truncate(partition, next.effect());
+        }
+        try {
+            next.result().complete(sent.join());
         } catch (RuntimeException e) {
-            result.completeExceptionally(e);
+            next.result().completeExceptionally(e);
             return;
         }
         awaitFollowers(partition);

@@ -129,6 +129,18 @@ final class TruncationPacerTest {
     }
 
     @Test
+    void theTruncationOfAStopIsNext() {
+        List<CompletableFuture<Event>> results = truncateMany(10);
+        requireSent(4);
+        List.of(0, 8, 9).forEach(number -> pacer.expedite(partition(number)));
+        pacer.withdraw(partition(8));
+        follower = partition -> partition == 0 ? TRUNCATED : BUSY;
+
+        assertThat(results.get(9)).succeedsWithin(SOON);
+        requireSent(5);
+    }
+
+    @Test
     void aLostLeadershipEndsTheWaitAndFailsTheQueuedTruncations() {
         CompletableFuture<Event> last = truncateMany(20).get(19);
         requireSent(4);
