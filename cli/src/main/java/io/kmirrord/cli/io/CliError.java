@@ -248,7 +248,7 @@ public enum CliError {
 
     UNREACHABLE(
             4001,
-            "the destination is unreachable: %s",
+            "the cluster is unreachable: %s",
             "check --bootstrap-server, the network and the brokers, then retry"),
     SOURCE_UNREACHABLE(
             4002,

@@ -86,7 +86,9 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
                 goals.add(Goal.standing(topic.topic(), generation, desired));
                 continue;
             }
-            steps.add(verb + " " + topic.topic() + ", desired state " + topic.state());
+            boolean failsOver = verb == DesiredStateVerb.FAILOVER || verb == DesiredStateVerb.DRILL;
+            steps.add((failsOver ? "fail over" : verb.toString()) + " " + topic.topic() + ", desired state "
+                    + topic.state());
             writes.add(revision(
                     topic,
                     desired,

@@ -148,14 +148,14 @@ final class CauseRows {
                 List.of("what to do: " + remedy(cause)));
     }
 
-    /** Discovery's message about a topic has a more specific remedy than its reason has. */
+    /** Discovery's message about a topic has a more specific remedy than its reason has, but does not apply to other topics. */
     private String remedy(Cause cause) {
         String topic = cause.topic();
         Finding finding = cause.main().finding();
         String general = isUnreportedDeletion(cause)
                 ? DELETION.remedyFor(mirror.mirror())
                 : words(cause.main()).remedy();
-        if (topic == null || finding.code() != FindingCode.TOPIC_MISSING) {
+        if (topic == null || finding.count() > 1 || finding.code() != FindingCode.TOPIC_MISSING) {
             return general;
         }
         return itemsByReason.getOrDefault(finding.reason(), List.of()).stream()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.io.Plural;
+import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.rpo.RpoBound;
@@ -257,6 +258,11 @@ public record ChangeReport(
         return phase == Phase.OUT_OF_TIME ? count + " when the timeout expired" : count;
     }
 
+    /** Returns the empty table of the partitions that are not done. Scripts rely on its columns. */
+    static TextTable partitionTable() {
+        return new TextTable("PARTITION", "STATE", "PROGRESS", "REASON");
+    }
+
     List<PartitionResult> missing() {
         return partitions.stream()
                 .filter(partition -> partition.arrived() != GoalStatus.YES)
@@ -265,7 +271,7 @@ public record ChangeReport(
 
     @Override
     public String print() {
-        return print(false);
+        return print(true);
     }
 
     @Override

@@ -89,7 +89,8 @@ record ChangeText(ChangeReport report, boolean all) {
                         .orElse(
                                 report.steps().isEmpty()
                                         ? ""
-                                        : "to proceed, run " + report.verb() + " with the same selection of topics");
+                                        : "to proceed, run " + report.verb()
+                                                + " with the same options, without --dry-run");
             case ACKNOWLEDGED -> "run `mirrorctl describe " + report.mirror() + "` to see the progress";
             case ENDED, OUT_OF_TIME -> {
                 if (report.exitCode() == ExitCode.OK) {
@@ -120,7 +121,7 @@ record ChangeText(ChangeReport report, boolean all) {
         ranked.addAll(open);
         Set<PartitionResult> shown = ranked.stream().limit(limit).collect(Collectors.toSet());
         Set<String> remedies = new HashSet<>();
-        TextTable table = new TextTable("PARTITION", "STATE", "PROGRESS", "REASON");
+        TextTable table = ChangeReport.partitionTable();
         open.stream()
                 .filter(shown::contains)
                 .sorted(Comparator.comparing(one -> one.arrived() != GoalStatus.FAILED))

@@ -274,11 +274,11 @@ public record PlanReport(
         if (isPromotion()) {
             return MoveFinding.unblocking(mirror, findings)
                     .orElse(
-                            "stop the clients on the source, then run promote, which waits until the replication lag is zero");
+                            "stop the clients on the source, then run promote with the same options; it waits until the replication lag is zero");
         }
         String failover = PlainFailover.ignoresProtection(assessed.config())
-                ? "preview `mirrorctl plan failover " + mirror + " --consistent`, and run failover with --consistent"
-                : "run failover, which cannot be undone";
+                ? "add --consistent to this plan, and then run failover with the same options"
+                : "run failover with the same options, which cannot be undone";
         return assessed.evidence().coverage() instanceof Evidence.Listed
                 ? "the source responds, so prefer switchover or promote, which wait for its records. Otherwise "
                         + failover

@@ -79,7 +79,7 @@ public record RecoveryPointReport(
         screen.closing(
                 "Next",
                 command == null
-                        ? "if the source is lost, run failover with --consistent, which cannot be undone"
+                        ? "to proceed, run failover with the same options, without --dry-run"
                         : "to accept the recovery point, run `" + command + "`");
         return screen.print();
     }

@@ -214,8 +214,10 @@ final class Screen {
         String text = (equal && rows.size() <= SOME) ? first.text() : first.meaning();
         String codes =
                 " [" + (all ? String.join(", ", first.codes()) : first.codes().get(0)) + "]";
-        List<String> names =
-                rows.stream().flatMap(row -> row.items().names().stream()).toList();
+        List<String> names = rows.stream()
+                .flatMap(row -> row.items().names().stream())
+                .sorted()
+                .toList();
         String joined = String.join(", ", names);
         long count = count(rows);
         if (names.isEmpty()) {

@@ -29,7 +29,11 @@ abstract class MirrorRequestVerb<R extends Request<? extends Report>> extends Re
 
     /** Prints a summary of a report, or with {@code --all} the whole report. Returns its exit code. */
     final int show(Report report) {
-        print(report, () -> report.print(arguments().has(Field.ALL)));
+        // A command that cannot be asked for the details never summarizes.
+        print(
+                report,
+                () -> report.print(
+                        spec.findOption("--all") == null || arguments().has(Field.ALL)));
         return report.exitCode();
     }
 }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Two clusters in memory, of which east mirrors west, with daemons that serve every move. Their texts are those of real daemons. */
+/** Two clusters in memory, of which east mirrors west, with daemons that serve every move. Their texts resemble those of real daemons. */
 final class Scene {
     static final int COLUMNS = 120;
     private static final long NOW_MS = FakeCluster.NOW_MS;
@@ -190,7 +190,7 @@ final class Scene {
                             wide,
                             "MORE_PARTITIONS_AT_DESTINATION",
                             "topic '" + wide
-                                    + "' has 2 partitions on the destination and 1 on the source; partitions cannot be removed"));
+                                    + "' has 2 partitions on the destination and 1 on the source; partitions cannot be removed: add them on the source"));
         }
         store();
     }

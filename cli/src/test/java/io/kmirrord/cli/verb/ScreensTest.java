@@ -119,6 +119,19 @@ final class ScreensTest {
                 .contains("HISTORY_DELETED");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"describe west", "plan failover west", "failover west --yes"})
+    void aSummaryCountsEveryTopicOnceAlthoughTheReportsNameOnlySome(String command) {
+        String screen = damaged(60).run(command).out();
+        assertThat(Pattern.compile("(?m)^  ([0-9]+) topics  ")
+                        .matcher(screen)
+                        .results()
+                        .mapToInt(row -> Integer.parseInt(row.group(1)))
+                        .sum())
+                .as(screen)
+                .isEqualTo(300);
+    }
+
     @Test
     void aRareFailureIsListedAmongManyWaitingPartitions() {
         Scene scene = damaged(0);
@@ -228,6 +241,25 @@ final class ScreensTest {
         assertThat(text(scene, command))
                 .containsPattern("timed out|timeout expired")
                 .containsOnlyOnce(DISK);
+    }
+
+    @Test
+    void aCommandWithoutAllShortensNothing() {
+        String groups = "a,b,c,d,e,f,g,h,i,j,k,l";
+        assertThat(text(damaged(0), "config west --dry-run --set groups.include=" + groups))
+                .contains(groups);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "plan failover west, add --consistent",
+        "failover west --dry-run, failover --consistent",
+        "plan promote west, promote",
+        "failover west --drill --consistent --dry-run, to proceed"
+    })
+    void theNextStepOfAPreviewKeepsItsOptions(String command, String step) {
+        assertThat(text(new Scene(true), command + " --topics orders"))
+                .containsSubsequence("Next: ", step, "the same options");
     }
 
     @Test

@@ -247,8 +247,7 @@ public final class Causes {
     }
 
     private boolean mayHave(String missingTopic, String reason) {
-        return !deleted.contains(missingTopic)
-                || RefusalCode.DELETED_AT_DESTINATION.is(reason)
+        return deleted.contains(missingTopic) == RefusalCode.DELETED_AT_DESTINATION.is(reason)
                 || RefusalCode.EXISTS_AT_DESTINATION.is(reason);
     }
 }

@@ -3,6 +3,7 @@ package io.kmirrord.cli.operation.failover;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.Figure;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.operation.Change;
 import io.kmirrord.cli.operation.ChangeMode;
@@ -78,6 +79,14 @@ public record DesiredStateRun(
                             .toList(),
                     Map.of());
         }
+        if (verb.stops()
+                && change.dryRun()
+                && !report.steps().isEmpty()
+                && destination.read(view -> PlainFailover.ignoresProtection(
+                        MirrorSnapshot.definition(view, call.mirror()).config()))) {
+            report = report.withRemedy(
+                    "to keep transactions whole, preview `failover --consistent` with the same options");
+        }
         return switch (verb) {
             case FAILOVER -> report.opening(MOVE + ". " + PlainFailover.RECOVER_FIRST);
             case STOP ->
@@ -143,7 +152,11 @@ public record DesiredStateRun(
                 call,
                 verb.toString(),
                 destination,
-                effect(names, Figure.of(StopDetails.loss(known)))
+                effect(
+                                names.stream()
+                                        .filter(name -> !deleted.contains(name))
+                                        .toList(),
+                                Figure.of(StopDetails.loss(known)))
                         + warnings.stream()
                                 .map(text -> System.lineSeparator() + "Warning: " + text)
                                 .collect(Collectors.joining()));

@@ -144,14 +144,16 @@ public record StartRun(Change carried, Destination destination) {
     }
 
     private RecordValue.Outcome answer(Waiter waiter, RecordKey.Request request, long expiresMs) {
+        // A reversal starts another mirror than the one that its command names.
+        String name = carried.name().equals(EndDrillRun.VERB) ? carried.name() : "start";
         RecordValue.Outcome outcome =
-                requests().require("start", waiter, request, expiresMs, message -> List.of(carried.notDone(message)));
+                requests().require(name, waiter, request, expiresMs, message -> List.of(carried.notDone(message)));
         if (!outcome.done()) {
             String details = lines(outcome.details());
             CliException refusal =
                     RefusalCode.LOCAL_RECORDS.is(outcome.details().getOrDefault("code", ""))
                             ? CliError.LOCAL_RECORDS.with(carried.mirror(), outcome.message(), details)
-                            : CliError.REFUSED_BY_DAEMON.with("start", carried.mirror(), outcome.message(), details);
+                            : CliError.REFUSED_BY_DAEMON.with(name, carried.mirror(), outcome.message(), details);
             throw carried.rejected(
                     destination, refusal.withReason(outcome.details().get("code")), outcome.message());
         }

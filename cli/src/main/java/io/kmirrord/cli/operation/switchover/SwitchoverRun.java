@@ -119,7 +119,7 @@ public final class SwitchoverRun {
      * @param prepare whether to create the source's state topics, without which its daemons cannot be checked
      */
     public Report preview(boolean prepare) {
-        if (!pair.peer().hasState()) {
+        if (!sourceHasState()) {
             // Planned first, so that a wrong --peer gets no state topics.
             plan(SourceHolds.NONE);
             if (!prepare) {
@@ -140,6 +140,19 @@ public final class SwitchoverRun {
                 + " If it does not run kmirrord, use `mirrorctl promote " + call.mirror() + "`");
         SwitchoverPlan plan = plan(SourceHolds.NONE);
         return planned(plan, firstSteps(plan));
+    }
+
+    /** This is the first request to the source. */
+    private boolean sourceHasState() {
+        try {
+            return pair.peer().hasState();
+        } catch (CliException e) {
+            throw e.error() == CliError.UNREACHABLE
+                    ? e.withRemedy(e.remedy() + ". A switchover needs the source, "
+                            + pair.peer().name() + "; if it is lost, run `mirrorctl plan failover " + call.mirror()
+                            + "`")
+                    : e;
+        }
     }
 
     private void createState() {
@@ -173,7 +186,7 @@ public final class SwitchoverRun {
 
     /** Runs the remaining steps, and returns the result. */
     public Report carryOut(Consent consent) {
-        boolean prepared = pair.peer().hasState();
+        boolean prepared = sourceHasState();
         if (!prepared) {
             consent.require(call, VERB, firstSteps(plan(SourceHolds.NONE)));
             createState();
