@@ -52,7 +52,7 @@ record FindingReport(
         return switch (finding.code()) {
             case SOURCE_UNREACHABLE ->
                 mirror.sourceAwaySince() == null
-                        ? "the source is unreachable"
+                        ? "the source is unreachable for the selected partitions"
                         : "no response from the source since " + mirror.sourceAwaySince();
             case SWITCHOVER_UNFINISHED -> "unfinished switchover of " + Plural.of(finding.count(), "topic");
             case RPO_EXCEEDED, RPO_RELEASED, RPO_ORPHANED, RPO_AT_RISK, RPO_NOT_IN_FORCE ->
