@@ -173,6 +173,8 @@ final class GroupsAtTheMarkIT {
             Clients.send(open, "wide", 0, "aborted");
             west.commit("wide", first("wide"), new OffsetAndMetadata(LMO + 1, "note"));
             synced("west", "wide", first("wide"), LMO + 1);
+            assertThat(onEast("failover west --dry-run --offset-gap " + GAP))
+                    .containsIgnoringWhitespaces("can skip new records in rates.");
             onEast("failover west --topics wide,rates --yes --offset-gap " + GAP);
             open.abortTransaction();
             assertThat(shares.start("workers", new TopicPartition("wide", 1))).isEqualTo(LMO + GAP + 1);
