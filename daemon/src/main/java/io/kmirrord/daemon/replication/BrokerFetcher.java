@@ -147,17 +147,18 @@ public final class BrokerFetcher implements AutoCloseable {
     private void send(FetchTarget target) {
         Place place = places.computeIfAbsent(target.position().partition(), first -> new Place(catchUp));
         // After a silence, only a lane that has been connected before can notice a restart of the broker.
-        if (target.caughtUp() && !place.bulk && isResponding()) {
-            Membership home = homeOf(place);
-            if (home.admit(place, target)) {
-                return;
-            }
-            if (place.in == idle && home == active && idle.admit(place, target)) {
-                active.joining.add(place);
-                return;
-            }
+        if (!target.caughtUp() || place.bulk || !isResponding()) {
+            catchUp.admit(place, target);
+            return;
         }
-        catchUp.admit(place, target);
+        Membership home = homeOf(place);
+        if (home.admit(place, target)) {
+            return;
+        }
+        // A busy partition has records in every response of the other lane, so sendHome would never move it.
+        if ((place.in == idle && home == active && idle.admit(place, target)) || catchUp.admit(place, target)) {
+            home.joining.add(place);
+        }
     }
 
     private Membership homeOf(Place place) {

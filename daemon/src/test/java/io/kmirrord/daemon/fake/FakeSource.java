@@ -304,4 +304,11 @@ public final class FakeSource implements WireClient {
     public int closed() {
         return closed.get();
     }
+
+    /** Ends the wait of only those requests that include a partition. */
+    public synchronized void expireFetchesOf(TopicIdPartition partition) {
+        List.copyOf(sessions).stream()
+                .filter(session -> session.asked().contains(partition))
+                .forEach(FakeSession::expire);
+    }
 }

@@ -295,4 +295,29 @@ final class FetchRoundsTest {
         settle();
         assertThat(readers).allMatch(reader -> reader.lag() == 0);
     }
+
+    @Test
+    void aBusyPartitionJoinsTheRoundsWhenTheLongPollOfQuietOnesEnds() {
+        start(100);
+        queues.get(0).post(() -> first.fetch(false));
+        settle();
+        round();
+        for (int record = 0; record < 3; record++) {
+            first.write(40);
+            settle();
+            assertThat(first.lag()).as("in the catch-up lane").isZero();
+        }
+
+        source.expireFetchesOf(readers.get(1).partition);
+        settle();
+        for (int record = 0; record < 3; record++) {
+            first.write(40);
+            settle();
+        }
+
+        assertThat(first.lag()).as("only the first record ends a long poll").isEqualTo(2);
+        round();
+        assertThat(first.lag()).isZero();
+        assertThat(appends).hasValue(5);
+    }
 }
