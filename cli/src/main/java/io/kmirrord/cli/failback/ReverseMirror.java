@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
@@ -129,7 +130,12 @@ public record ReverseMirror(
                     .ifPresent(settings ->
                             config.replace(OrderSetting.KEY, PrefixedPatterns.orderToLocal(names, settings.order())));
         }
-        CreatePlan create = new CreatePlan(name, config, includes, excludes);
+        CreatePlan create = new CreatePlan(
+                name,
+                config,
+                includes,
+                excludes,
+                Editions.ofReverse(forward.orElseThrow().definition()));
         return new ReverseMirror(
                 name, Optional.of(create), includes, excludes, new RestorePlan(name, List.of(), followed), notes);
     }

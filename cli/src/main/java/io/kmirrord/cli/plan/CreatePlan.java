@@ -2,10 +2,12 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Editions;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -18,8 +20,10 @@ import java.util.TreeMap;
  * A mirror to create. Immutable.
  *
  * @param config settings as given
+ * @param edition selects the defaults; see {@link Editions}
  */
-public record CreatePlan(String mirror, Map<String, String> config, TopicPatterns includes, TopicPatterns excludes) {
+public record CreatePlan(
+        String mirror, Map<String, String> config, TopicPatterns includes, TopicPatterns excludes, int edition) {
 
     /**
      * Checks what can be checked without a cluster.
@@ -34,6 +38,23 @@ public record CreatePlan(String mirror, Map<String, String> config, TopicPattern
         }
         config = Map.copyOf(MirrorEdits.checked(mirror, config));
         PrefixedPatterns.require(TopicNames.of(config), includes.texts(), excludes.texts());
+    }
+
+    /** Plans a mirror with the current defaults. */
+    public CreatePlan(String mirror, Map<String, String> config, TopicPatterns includes, TopicPatterns excludes) {
+        this(mirror, config, includes, excludes, Editions.CURRENT);
+    }
+
+    /**
+     * Returns the plan without its fetch interval if a daemon of the cluster would reject that setting, so that a copied setting does
+     * not block a reversal. The mirror then has no interval, also after an upgrade.
+     */
+    public CreatePlan forDaemonsOf(StateView view, long nowMs) {
+        Map<String, String> known = new TreeMap<>(config);
+        return known.remove(MirrorSettings.FETCH_INTERVAL) == null
+                        || DefinitionLimits.olderDaemons(view, nowMs).isEmpty()
+                ? this
+                : new CreatePlan(mirror, known, includes, excludes, Editions.WITHOUT_ROUNDS);
     }
 
     /** Returns the mirror as the daemons are to check it. */
@@ -57,7 +78,8 @@ public record CreatePlan(String mirror, Map<String, String> config, TopicPattern
         });
         // Above whatever a deleted mirror of the same name left behind, should this host's clock be late.
         var since = Math.max(stamp.nowMs(), view.highestGeneration(mirror) + 1);
-        var definition = Editions.created(config, includes.texts(), excludes.texts(), since, stamp.nowMs());
+        RecordValue.Mirror definition = new RecordValue.Mirror(
+                config, includes.texts(), excludes.texts(), List.of(), null, since, false, stamp.nowMs(), edition);
         List<StateRecord> records = List.of(
                 stamp.operation(mirror, "create", includes.texts()),
                 MirrorEdits.revision(view, mirror, definition, stamp));

@@ -3,6 +3,7 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.codec.RecordSize;
+import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -42,6 +43,8 @@ public final class DefinitionLimits {
             "unmarked.topics",
             "users.exclude");
 
+    private static final List<String> NEWER_SETTINGS = List.of(Precaution.DISMISSED, MirrorSettings.FETCH_INTERVAL);
+
     private DefinitionLimits() {}
 
     /**
@@ -63,16 +66,15 @@ public final class DefinitionLimits {
         Map<String, String> changed = new TreeMap<>(next.config());
         present.ifPresent(stored -> changed.entrySet().removeAll(stored.config().entrySet()));
         requireLengths(key.mirror(), changed);
-        List<String> older = changed.containsKey(Precaution.DISMISSED)
-                ? daemonsWithout(view, DaemonRequest.ReadinessRequest.class.getSimpleName(), next.atMs())
-                : List.of();
-        if (!older.isEmpty()) {
-            throw CliError.BAD_SETTINGS.withRemedy(
-                    "upgrade these daemons, then retry",
-                    key.mirror(),
-                    " " + Precaution.DISMISSED
-                            + " is unknown to the daemons on these nodes, which would stop replicating: "
-                            + Texts.some(older));
+        List<String> older = olderDaemons(view, next.atMs());
+        for (String setting : NEWER_SETTINGS) {
+            if (changed.containsKey(setting) && !older.isEmpty()) {
+                throw CliError.BAD_SETTINGS.withRemedy(
+                        "upgrade these daemons, then retry",
+                        key.mirror(),
+                        " " + setting + " is unknown to the daemons on these nodes, which would stop replicating: "
+                                + Texts.some(older));
+            }
         }
         long before = present.map(stored -> bytesOnceStarted(key, stored)).orElse(0L);
         long after = bytesOnceStarted(key, next);
@@ -87,6 +89,11 @@ public final class DefinitionLimits {
         if (after > before / 2) {
             StateQuota.of(view, key.mirror(), next.atMs()).require();
         }
+    }
+
+    /** Returns the nodes whose daemons reject the {@link #NEWER_SETTINGS}, which were released with the readiness request. */
+    static List<String> olderDaemons(StateView view, long nowMs) {
+        return daemonsWithout(view, DaemonRequest.ReadinessRequest.class.getSimpleName(), nowMs);
     }
 
     /**

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reverses mirrors between two state topics in memory, whose coordinator follows the rules of a start. */
@@ -87,7 +88,7 @@ final class RoundTripTest {
                     before.sinceGeneration(),
                     false,
                     ++now,
-                    0);
+                    before.edition());
             view.apply(new StateRecord(new RecordKey.Mirror(mirror, view.revision(mirror) + 1, "start"), after));
             TopicPatterns excluded = Patterns.parse(after.excludes());
             topics.stream()
@@ -344,5 +345,20 @@ final class RoundTripTest {
         east.create(longest, west, Map.of(), "b-.*");
         assertThat(reverse(east, longest, west, "b-1")).matches("east-b{86}-[0-9a-f]{8}");
         assertThat(reverse(east, "a", west, "a-1")).isEqualTo("east");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,1", "1,1", "2,2"})
+    void theReverseMirrorHasRoundsByDefaultOnlyIfTheForwardMirrorHas(int forward, int expected) {
+        topics.add("a-1");
+        TopicPatterns includes = Patterns.parse(List.of("a-.*"));
+        east.apply(new CreatePlan("a", Map.of("source.profile", "west"), includes, Patterns.parse(List.of()), forward)
+                .decide(east.view, stamp()));
+        east.start("a", west, includes, List.of());
+
+        RecordValue.Mirror reverse = west.definition(reverse(east, "a", west, "a-1"));
+
+        assertThat(reverse.edition()).isEqualTo(expected);
+        assertThat(reverse.config()).doesNotContainKey("fetch.interval.ms");
     }
 }

@@ -13,7 +13,11 @@ import java.util.Map;
  * 0.4.0, which also reset the edition when they rewrite a definition. Pure.
  */
 public final class Editions {
-    private static final int CURRENT = 2;
+    /** The edition of a new mirror. */
+    public static final int CURRENT = 2;
+
+    /** The last edition whose default fetch interval is 0. */
+    public static final int WITHOUT_ROUNDS = 1;
 
     private Editions() {}
 
@@ -24,6 +28,11 @@ public final class Editions {
                 config, includes, excludes, List.of(), null, sinceGeneration, false, atMs, CURRENT);
     }
 
+    /** Returns the edition of a new reverse mirror, which keeps the latency of the mirror that it reverses. */
+    public static int ofReverse(RecordValue.Mirror forward) {
+        return forward.edition() > WITHOUT_ROUNDS ? CURRENT : WITHOUT_ROUNDS;
+    }
+
     /** Returns whether new topics get the source's replication factor if the destination's default is lower. */
     public static boolean followsReplicationFactor(RecordValue.Mirror mirror) {
         return mirror.edition() > 0 && !mirror.config().containsKey("replication.factor");
@@ -31,7 +40,7 @@ public final class Editions {
 
     /** Returns the interval between rounds of fetches, in milliseconds. Mirrors from before 0.5.0 have none until it is set. */
     public static long fetchIntervalMs(RecordValue.Mirror mirror, MirrorSettings settings) {
-        return mirror.edition() > 1 || mirror.config().containsKey(MirrorSettings.FETCH_INTERVAL)
+        return mirror.edition() > WITHOUT_ROUNDS || mirror.config().containsKey(MirrorSettings.FETCH_INTERVAL)
                 ? settings.fetchIntervalMs()
                 : 0;
     }

@@ -22,6 +22,7 @@ import io.kmirrord.cli.report.CheckReport;
 import io.kmirrord.cli.report.FailedCheckReport;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,15 +44,16 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
      * @param topics to be reversed, by their names on the former source
      */
     public Optional<Report> check(List<String> topics) {
+        Stamp stamp = call.stamp();
         CheckPlan defined = reverse.create()
+                .map(create -> cluster.read(view -> create.forDaemonsOf(view, stamp.nowMs())))
                 .map(CreatePlan::check)
                 .orElseGet(() -> cluster.read(view -> CheckPlan.of(view, reverse.name())));
         // The check fails for a name or pattern without a topic, which a mirror keeps after the topic was deleted.
         List<String> includes = new ArrayList<>(reverse.includes().texts());
         includes.removeAll(reverse.includes().unmatchedBy(topics));
         CheckPlan plan = new CheckPlan(defined.mirror(), defined.config(), includes, defined.excludes());
-        CheckReport check = new SourceCheckRequest(call, change.timeout())
-                .run(cluster, plan, call.stamp().operationId());
+        CheckReport check = new SourceCheckRequest(call, change.timeout()).run(cluster, plan, stamp.operationId());
         if (!check.isOk()) {
             call.note(name + " " + call.mirror()
                     + ": nothing was changed, because at least one daemon failed the source check");
@@ -67,11 +69,17 @@ public record Reversal(Invocation call, String name, ChangeMode change, Destinat
      */
     public ChangeReport start(
             Direction direction, long confirmedLoss, boolean confirmConsumers, UnaryOperator<ChangeReport> review) {
-        reverse.create().ifPresent(create -> {
+        reverse.create().ifPresent(planned -> {
             Stamp stamp = call.stamp();
+            CreatePlan create = cluster.read(view -> planned.forDaemonsOf(view, stamp.nowMs()));
             new Change(call, change, "create", create.mirror(), stamp)
                     .settle(cluster, view -> create.decide(view, stamp));
             call.note(name + " " + call.mirror() + ": created mirror " + create.mirror());
+            if (!create.config().equals(planned.config())) {
+                call.note(
+                        "mirror " + create.mirror() + " does not get " + MirrorSettings.FETCH_INTERVAL
+                                + ", which is unknown to a daemon of its cluster; upgrade the daemons, then set it with `mirrorctl config`");
+            }
         });
         if (reverse.includes().isEmpty()) {
             return await(direction.started(), review);

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.cli.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kmirrord.statemachine.view.Editions;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statemachine.view.StateView;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Plans definitions during a rolling upgrade. */
+final class OlderDaemonsTest {
+    private final StateView view = new StateView();
+    private final Stamp stamp = new Stamp("op", 10, new Operator("ada", "console-1", "0.5.0"));
+    private final CreatePlan plan = new CreatePlan(
+            "west",
+            Map.of("source.profile", "west", "fetch.interval.ms", "0"),
+            Patterns.parse(List.of()),
+            Patterns.parse(List.of()));
+
+    private void heartbeat(int node, long beat, String... requests) {
+        view.apply(new StateRecord(
+                new RecordKey.Heartbeat(node),
+                new RecordValue.Heartbeat(beat, "host", "1", true, beat, "", null, List.of(requests))));
+    }
+
+    @Test
+    void theFetchIntervalIsRejectedUntilEveryDaemonKnowsIt() {
+        heartbeat(1, 1, "ReadinessRequest");
+        heartbeat(2, 1);
+        assertThatThrownBy(() -> plan.decideWithinLimits(view, stamp))
+                .hasMessageContainingAll("fetch.interval.ms is unknown", "would stop replicating: 2");
+
+        heartbeat(2, 2, "ReadinessRequest");
+        assertThat(plan.decideWithinLimits(view, stamp).records()).isNotEmpty();
+    }
+
+    @Test
+    void aCopiedFetchIntervalIsOmittedOnlyForOlderDaemons() {
+        heartbeat(1, 1, "ReadinessRequest");
+        assertThat(plan.forDaemonsOf(view, stamp.nowMs())).isSameAs(plan);
+
+        heartbeat(2, 1);
+        CreatePlan adapted = plan.forDaemonsOf(view, stamp.nowMs());
+        assertThat(adapted.check().config()).containsOnlyKeys("source.profile");
+        assertThat(adapted.edition()).isEqualTo(Editions.WITHOUT_ROUNDS);
+    }
+}
