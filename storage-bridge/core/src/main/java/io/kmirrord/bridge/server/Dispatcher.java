@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,9 +38,11 @@ final class Dispatcher {
     private final LogLimiter limiter = new LogLimiter(LOG, System::nanoTime);
     private final WakeUps wakeUps = new WakeUps(limiter);
     /** Submitted and not started, in order. Confined to the I/O loop. */
-    private final Queue<Runnable> submitted = new ArrayDeque<>();
+    private final Queue<Submitted> submitted = new ArrayDeque<>();
 
     private volatile boolean closed;
+
+    private record Submitted(Connection connection, long correlationId, Request request, BodyBuffer body) {}
 
     Dispatcher(ServerConfig config, BridgeOperations operations, ServerCounters counters, AuditLog auditLog) {
         this.operations = operations;
@@ -65,24 +68,34 @@ final class Dispatcher {
             finish(connection, correlationId, body, new Response.Refused(ErrorCode.OVERLOADED, maxInFlight, message));
             return;
         }
-        PartitionQueues.Job job = new PartitionQueues.Job(
-                poolOf(request),
-                () -> run(connection, correlationId, request, body),
-                problem -> notStarted(connection, correlationId, body, problem));
+        Submitted next = new Submitted(connection, correlationId, request, body);
         if (WakeUps.covers(request)) {
-            wakeUps.expect();
-            submitted.add(() -> queues.submit(request.orderedBy(), job.followedBy(wakeUps::finished)));
+            submitted.add(next);
         } else {
             startSubmitted();
-            queues.submit(request.orderedBy(), job);
+            start(next, false);
         }
     }
 
     /** Starts the small appends that were submitted. The I/O loop calls it whenever it stops reading from a connection. */
     void startSubmitted() {
-        while (!submitted.isEmpty()) {
-            submitted.remove().run();
+        // A single append is no round, and under an RPO limit of 0 a producer waits for its followers.
+        boolean sharesWakeUp = submitted.size() > 1;
+        if (sharesWakeUp) {
+            submitted.forEach(each -> wakeUps.expect());
         }
+        while (!submitted.isEmpty()) {
+            start(submitted.remove(), sharesWakeUp);
+        }
+    }
+
+    private void start(Submitted next, boolean sharesWakeUp) {
+        Consumer<Runnable> wake = sharesWakeUp ? wakeUps::defer : Runnable::run;
+        PartitionQueues.Job job = new PartitionQueues.Job(
+                poolOf(next.request()),
+                () -> run(next.connection(), next.correlationId(), next.request(), next.body(), wake),
+                problem -> notStarted(next.connection(), next.correlationId(), next.body(), problem));
+        queues.submit(next.request().orderedBy(), sharesWakeUp ? job.followedBy(wakeUps::finished) : job);
     }
 
     private ThreadPoolExecutor poolOf(Request request) {
@@ -99,7 +112,8 @@ final class Dispatcher {
         return waits ? waitPool : operationPool;
     }
 
-    private void run(Connection connection, long correlationId, Request request, BodyBuffer body) {
+    private void run(
+            Connection connection, long correlationId, Request request, BodyBuffer body, Consumer<Runnable> wake) {
         if (closed || !connection.isOpen()) {
             // Nobody waits for it any more, and a successor of the client may be at work: not carried out.
             release(body);
@@ -115,17 +129,17 @@ final class Dispatcher {
             return;
         }
         long startedNs = System.nanoTime();
-        Response response = carryOut(request);
+        Response response = carryOut(request, wake);
         if (auditLog.isDue(connection.user(), request, startedNs)) {
             audit(connection, request, response, startedNs);
         }
         finish(connection, correlationId, body, response);
     }
 
-    private Response carryOut(Request request) {
+    private Response carryOut(Request request, Consumer<Runnable> wake) {
         try {
             Response response = WakeUps.covers(request)
-                    ? operations.append((Request.Append) request, wakeUps::defer)
+                    ? operations.append((Request.Append) request, wake)
                     : operations.handle(request);
             if (response == null) {
                 throw new IllegalStateException("operation returned null");

@@ -46,4 +46,32 @@ class WakeUpsTest {
                     .endsWith(0);
         }
     }
+
+    @Test
+    void aSingleAppendWakesItsFollowersBeforeItsResponseWhileARoundIsStuck() throws Exception {
+        CountDownLatch disk = new CountDownLatch(1);
+        try (ServerFixture fixture = new ServerFixture(Map.of())) {
+            fixture.operations.script(request -> {
+                if (((Request.Append) request).partition().partition() == 0) {
+                    disk.await();
+                }
+                return FakeOperations.byDefault(request);
+            });
+            BridgeClient client = fixture.client();
+            client.together(() -> {
+                for (int partition = 0; partition < 2; partition++) {
+                    CompletableFuture<?> unused = client.send(
+                            ServerFixture.append(partition, 0, ByteBuffer.allocate(100)), Response.Appended.class);
+                }
+            });
+            ServerFixture.await("the rest of the round", () -> fixture.operations.woken.contains(1));
+
+            for (int partition = 2; partition < 50; partition++) {
+                client.send(ServerFixture.append(partition, 0, ByteBuffer.allocate(100)), Response.Appended.class)
+                        .get();
+                assertThat(fixture.operations.woken).contains(partition);
+            }
+            disk.countDown();
+        }
+    }
 }
