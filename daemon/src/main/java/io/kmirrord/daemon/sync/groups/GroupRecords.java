@@ -135,9 +135,13 @@ final class GroupRecords {
                 .forEach(owed::add);
         for (int number : mirroring) {
             TopicPartition partition = new TopicPartition(topic, number);
-            if (!plan.undecided().contains(partition)) {
+            // A cut without a salvage ends with the first round, so that round counts only once it has followed the
+            // cut.
+            if (!plan.undecided().contains(partition)
+                    && (follow(partition, followed, owed)
+                            || facts.cuts().getOrDefault(partition, List.of()).stream()
+                                    .allMatch(cut -> cut.salvageId() != null))) {
                 begun.add(number);
-                follow(partition, followed, owed);
             }
         }
         return new RecordValue.GroupSync(
@@ -173,10 +177,11 @@ final class GroupRecords {
         return ours == null ? -1 : ours.offset();
     }
 
-    private void follow(TopicPartition partition, List<String> followed, Set<CutOwed> owed) {
+    /** Returns whether none of the partition's cuts stays open for all groups. */
+    private boolean follow(TopicPartition partition, List<String> followed, Set<CutOwed> owed) {
         List<GroupFacts.Cut> cuts = facts.cuts().getOrDefault(partition, List.of());
         if (cuts.isEmpty() || !round.local().problems().isEmpty()) {
-            return;
+            return cuts.isEmpty();
         }
         TreeSet<CutOwed> then = new TreeSet<>(IN_ORDER);
         then.addAll(owing.getOrDefault(partition, List.of()));
@@ -190,6 +195,7 @@ final class GroupRecords {
             owed.addAll(then);
             cuts.stream().flatMap(cut -> Stream.ofNullable(cut.salvageId())).forEach(followed::add);
         }
+        return then.size() <= MOST_OWED;
     }
 
     private List<String> ownPlaces(String topic, List<String> before) {

@@ -74,7 +74,10 @@ public record OffsetsLeft(
         return left;
     }
 
-    /** Returns whether a stop explains why offsets differ from those that the sync wrote. */
+    /**
+     * Returns whether a stop can explain why offsets differ from those that the sync wrote. The digest cannot be checked without the
+     * leader epochs that the stop dropped, so a consumer's commit in another partition is reported as left behind too.
+     */
     private static boolean isMoved(
             Map<TopicPartition, CommittedOffset> offsets, Map<TopicPartition, StopOffsets> stops) {
         return offsets.entrySet().stream()
