@@ -160,9 +160,7 @@ final class CauseRows {
         }
         return itemsByReason.getOrDefault(finding.reason(), List.of()).stream()
                 .filter(item -> item.name().equals(topic))
-                .map(item -> item.text().split("[;.] ", 2))
-                .filter(parts -> parts.length == 2)
-                .map(parts -> parts[1])
+                .flatMap(item -> item.advice().stream())
                 .findFirst()
                 .orElse(general);
     }

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.view;
 
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Printable;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +34,19 @@ public record Skipped(
 
     /** Returns the text without its advice and without a leading name. Only for display: decisions use {@link #reason}. */
     public String fact() {
+        return clauses().get(0);
+    }
+
+    /** Returns the advice with which the text ends, for display. */
+    public Optional<String> advice() {
+        return clauses().stream().skip(1).findFirst();
+    }
+
+    private List<String> clauses() {
         String subject = kind + " '" + name + "'";
         String predicate =
                 text.startsWith(subject) ? text.substring(subject.length()).replaceFirst("^:? ", "") : text;
-        return predicate.split("[;.] ", 2)[0];
+        // A broker's rejection is quoted whole: its second sentence is no advice of ours.
+        return RefusalCode.NOT_CREATED.is(reason) ? List.of(predicate) : List.of(predicate.split("[;.] ", 2));
     }
 }

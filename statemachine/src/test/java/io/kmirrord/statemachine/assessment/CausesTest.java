@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -193,5 +194,16 @@ final class CausesTest {
     @Test
     void noFailureAdvisesAVerificationWhichSkipsFailedPartitions() {
         assertThat(FailureCode.values()).noneMatch(code -> code.remedy().contains("verify"));
+    }
+
+    @Test
+    void aBrokersRejectionIsNotTakenForAdvice() {
+        String text = "Invalid topic. Names must start with x";
+        Skipped item = new Skipped("topic", "a", RefusalCode.NOT_CREATED.name(), text);
+        assertThat(item.fact()).isEqualTo(text);
+        assertThat(item.advice()).isEmpty();
+        assertThat(new Skipped("topic", "a", RefusalCode.DELETED_AT_DESTINATION.name(), "was deleted; stop it")
+                        .advice())
+                .contains("stop it");
     }
 }
