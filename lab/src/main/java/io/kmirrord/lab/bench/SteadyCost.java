@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +51,7 @@ record SteadyCost(boolean quick) implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(quick ? 11 : 180);
+        return Duration.ofMinutes(quick ? 15 : 180);
     }
 
     @Override
@@ -117,7 +118,10 @@ record SteadyCost(boolean quick) implements Benchmark {
             List<Integer> rates = new ArrayList<>(RATES.subList(RATES.indexOf(limit), RATES.size()));
             clusters.with(contender, load.partitions(), flow -> {
                 compile(contender, flow);
-                while (contender.loadsDestination() && rates.size() > 1 && saturates(contender, flow, rates.get(0))) {
+                // One probe can still see the work of creating the topics.
+                while (contender.loadsDestination()
+                        && rates.size() > 1
+                        && IntStream.range(0, 2).allMatch(probe -> saturates(contender, flow, rates.get(0)))) {
                     rates.remove(0);
                 }
             });
@@ -134,7 +138,7 @@ record SteadyCost(boolean quick) implements Benchmark {
         private void compile(SteadyContender contender, Flow flow) {
             Duration step = Duration.ofSeconds(quick ? 3 : 15);
             try (PacedProducer producer = new PacedProducer(flow.client(), Map.of(), flow.topic(), 500)) {
-                CpuTime.warmUp(run, contender.text(), quick ? step : Duration.ofMinutes(4), () -> {
+                CpuTime.warmUp(run, contender.text(), quick ? step.multipliedBy(3) : Duration.ofMinutes(4), () -> {
                     CpuTime cpu = CpuTime.of(flow.processes().values(), () -> producer.write(200, run.scaled(step)));
                     producer.acknowledged().take();
                     return cpu.compilerPercent();
@@ -143,8 +147,8 @@ record SteadyCost(boolean quick) implements Benchmark {
         }
 
         private void record(SteadyContender contender, int rate, int round) {
-            // 30 s include each periodic task of a default mirror. Only the neighbour's p95 needs many records.
-            Duration length = Duration.ofSeconds(!quick ? 30 : contender.loadsDestination() ? 10 : 4);
+            // 30 s include each periodic task of a default mirror.
+            Duration length = Duration.ofSeconds(quick ? 10 : 30);
             clusters.with(contender, load.partitions(), flow -> {
                 Turn turn = turn(flow, rate, length);
                 run.record(load.text(), turn.quantities(contender), round, true);
@@ -158,7 +162,7 @@ record SteadyCost(boolean quick) implements Benchmark {
                 producer.prime();
                 flow.awaitReceived();
                 producer.jittered().keepWriting(rate);
-                run.pause(Duration.ofSeconds(quick ? 1 : 5));
+                run.pause(Duration.ofSeconds(quick ? 2 : 5));
 
                 // Reading the threads' times takes CPU time itself, so it stays outside the clients' measurement.
                 Map<String, ThreadTimes> before = new HashMap<>();
