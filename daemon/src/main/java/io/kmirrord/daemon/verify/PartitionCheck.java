@@ -123,10 +123,15 @@ final class PartitionCheck implements PartitionRun.Host {
     private Map<Integer, ReplicaReader> sourceFollowers(Connections.Found source) throws InterruptedException {
         Map<Integer, ReplicaReader> followers = new HashMap<>();
         if (source.metadata().isr().size() > 1 && connections.mayCompactOnSource(partition.topic())) {
-            for (int broker : source.metadata().isr()) {
+            List<Integer> brokers = source.metadata().isr().stream()
+                    .filter(broker -> broker != source.metadata().leaderId())
+                    .toList();
+            for (int broker : brokers) {
                 ReplicaReader reader = connections.source(broker, source);
-                if (broker != source.metadata().leaderId() && reader.servesConsumers(source.highWatermark())) {
+                if (reader.servesConsumers(source.highWatermark())) {
                     followers.put(CopyDifference.sourceNode(broker), reader);
+                } else {
+                    absent.add(CopyDifference.sourceNode(broker));
                 }
             }
         }

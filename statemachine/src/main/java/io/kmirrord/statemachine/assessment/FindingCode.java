@@ -28,7 +28,7 @@ public enum FindingCode {
             "follow the advice of `mirrorctl describe %s` for each topic, or exclude it"),
     REPLICA_DIFFERS(
             Health.CRITICAL,
-            "the last verification found a replica whose records differ from the source's",
+            "the last verification found a replica, on either cluster, that differs from the source's leader",
             "run `mirrorctl verify %s`"),
     DISK_LOW(
             Health.CRITICAL,

@@ -20,7 +20,7 @@ public enum MoveRule {
             BLOCKS,
             BLOCKS,
             REPORTED,
-            "replication does not restore records that the destination lost or changed"),
+            "replication does not restore records that a replica lost or changed"),
     UNVERIFIED(
             REPORTED,
             BLOCKS,
