@@ -15,12 +15,7 @@ public enum MoveRule {
             BLOCKS,
             REPORTED,
             "the destination has more partitions than the source, so keys map to other partitions"),
-    DAMAGED(
-            REPORTED,
-            BLOCKS,
-            BLOCKS,
-            REPORTED,
-            "replication does not restore records that a replica lost or changed"),
+    DAMAGED(REPORTED, BLOCKS, BLOCKS, REPORTED, "replication does not restore records that a replica lost or changed"),
     UNVERIFIED(
             REPORTED,
             BLOCKS,
