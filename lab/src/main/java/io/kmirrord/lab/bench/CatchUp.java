@@ -79,7 +79,7 @@ final class CatchUp implements Benchmark {
     }
 
     private static void measure(Run run, Cleanup cleanup, Shape shape) {
-        Jvms jvms = run.results().smoke() ? Jvms.C1 : Jvms.SMALL;
+        Jvms jvms = run.results().smoke() ? Jvms.FIRST_TIER : Jvms.SMALL;
         Testbed testbed =
                 Testbed.start(Network.NEAR, 1, shape.replicas(), jvms, Map.of(), Run.folder(cleanup), cleanup);
         Topic other = testbed.destinationTopics().spread("other", shape.partitions(), shape.replicas());

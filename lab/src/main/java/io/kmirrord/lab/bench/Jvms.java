@@ -16,7 +16,7 @@ record Jvms(List<String> brokers, List<String> daemons) {
     static final Jvms SMALL = new Jvms(JavaCommand.BOTH_COMPILERS, JavaCommand.BOTH_COMPILERS);
 
     /** The same with only the first compiler, which has done its work after seconds instead of many minutes. */
-    static final Jvms C1 = new Jvms(List.of("-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1"), List.of());
+    static final Jvms FIRST_TIER = new Jvms(List.of("-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1"), List.of());
 
     /** The defaults of Kafka's start scripts. */
     static final List<String> KAFKA = withoutTestOptions(Stream.of(

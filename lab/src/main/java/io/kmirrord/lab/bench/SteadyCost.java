@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Compares the cost of mirroring a steady load with that of producing it directly to the destination, on a machine with spare CPU time.
  *
- * @param quick uses only the C1 compiler and short turns, and leaves out TLS and MirrorMaker 2
+ * @param quick uses only the JIT compiler's first tier and short turns, and leaves out TLS and MirrorMaker 2
  */
 record SteadyCost(boolean quick) implements Benchmark {
     static final String NAME = "steady";
@@ -59,7 +59,7 @@ record SteadyCost(boolean quick) implements Benchmark {
         List<Network> networks = quick ? List.of(Network.NEAR) : List.of(Network.NEAR, new Network(0, true));
         List<Load> loads = new ArrayList<>();
         for (Network network : networks) {
-            String suffix = " partitions, " + (network.tls() ? "TLS" : "plaintext") + (quick ? ", C1 only" : "");
+            String suffix = " partitions, " + (network.tls() ? "TLS" : "plaintext") + (quick ? ", JIT tier 1" : "");
             loads.add(new Load("500 bytes, " + run.scaled(300) + suffix, 500, run.scaled(300), network));
             loads.add(new Load("50 KB, 12" + suffix, 50_000, 12, network));
         }
@@ -67,7 +67,7 @@ record SteadyCost(boolean quick) implements Benchmark {
                 .collect(Collectors.groupingBy(Load::network, LinkedHashMap::new, Collectors.toList()))
                 .forEach((network, some) -> run.attemptWithCleanup("clusters, " + network.text(), cleanup -> {
                     SteadyClusters clusters = new SteadyClusters(
-                            network, quick || run.results().smoke() ? Jvms.C1 : Jvms.packaged(), cleanup);
+                            network, quick || run.results().smoke() ? Jvms.FIRST_TIER : Jvms.packaged(), cleanup);
                     some.forEach(load -> new Trial(run, clusters, load, quick).measure());
                 }));
     }

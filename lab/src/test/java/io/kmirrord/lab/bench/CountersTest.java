@@ -13,11 +13,13 @@ final class CountersTest {
     @Test
     void aProfileCountsNewAndEndedThreadsButNotTheCompiler() {
         ThreadTimes before = new ThreadTimes(
-                0, 9, Map.of("1", new Task("net-0", 1), "2", new Task("C2 CompilerThre", 5), "3", new Task("gone", 3)));
+                0,
+                9,
+                Map.of("1", new Task("net-0", 1), "2", new Task("JIT CompilerThre", 5), "3", new Task("gone", 3)));
         ThreadTimes after = new ThreadTimes(
                 10_000_000_000L,
                 16.5,
-                Map.of("1", new Task("net-0", 2), "2", new Task("C2 CompilerThre", 9), "4", new Task("net-12", 2)));
+                Map.of("1", new Task("net-0", 2), "2", new Task("JIT CompilerThre", 9), "4", new Task("net-12", 2)));
 
         assertThat(after.since(before).text())
                 .isEqualTo("350.0 ms/s without JIT: JIT 400.0, net 300.0, ended threads 50.0");
