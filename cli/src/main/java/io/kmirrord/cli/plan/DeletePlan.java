@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.StoredVerb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,7 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
                 stamp.nowMs(),
                 present.edition());
         var records = new ArrayList<StateRecord>();
-        records.add(stamp.operation(mirror, "delete", List.of()));
+        records.add(stamp.operation(mirror, StoredVerb.DELETE.text(), List.of()));
         records.addAll(OpenRequests.withdrawn(view, mirror));
         records.add(MirrorEdits.revision(view, mirror, deleted, stamp));
         // The ACLs that it added stay, as its topics do: from now on they are the operator's own.

@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.statemachine.view.StoredVerb;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,8 @@ public record EndDrillPlan(String mirror, List<String> stopped, List<Goal> start
     public Plan finish(Stamp stamp) {
         List<String> topics = Stream.concat(stopped.stream(), started.stream().map(Goal::topic))
                 .toList();
-        List<StateRecord> records = new ArrayList<>(List.of(stamp.operation(mirror, "end-drill", topics)));
+        List<StateRecord> records =
+                new ArrayList<>(List.of(stamp.operation(mirror, StoredVerb.END_DRILL.text(), topics)));
         records.addAll(DrillMarks.removed(mirror, topics));
         return new Plan(List.of("end the drill of " + Texts.some(topics)), records, List.of(), List.of());
     }

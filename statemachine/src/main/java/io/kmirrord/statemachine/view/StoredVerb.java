@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 public enum StoredVerb {
     START("start"),
     SYNC("sync"),
+    DELETE("delete"),
+    END_DRILL("end-drill"),
     PROMOTE("promote"),
     SWITCHOVER("switchover"),
     FAILOVER("failover"),

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.StoredVerb;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,10 @@ public final class Drills {
     /** Returns the last {@code end-drill}, unless it belongs to a deleted mirror of the same name. */
     public static Optional<RecordKey.Operation> last(Map<RecordKey.Operation, RecordValue.Operation> history) {
         return history.entrySet().stream()
-                .filter(entry ->
-                        List.of("end-drill", "delete").contains(entry.getValue().verb()))
+                .filter(entry -> List.of(StoredVerb.END_DRILL.text(), StoredVerb.DELETE.text())
+                        .contains(entry.getValue().verb()))
                 .max(Comparator.comparingLong(entry -> entry.getValue().atMs()))
-                .filter(entry -> entry.getValue().verb().equals("end-drill"))
+                .filter(entry -> entry.getValue().verb().equals(StoredVerb.END_DRILL.text()))
                 .map(Map.Entry::getKey);
     }
 }

@@ -124,7 +124,7 @@ public final class MovedTopics {
                     case PROMOTE -> done;
                     case SWITCHOVER -> true;
                     case FAILOVER, CONSISTENT_FAILOVER -> failovers;
-                    case START, SYNC, CONSISTENT_DRILL -> false;
+                    case START, SYNC, DELETE, END_DRILL, CONSISTENT_DRILL -> false;
                 })
                 .isPresent();
     }
