@@ -32,6 +32,7 @@ record CauseRow(
     record Items(String kind, String topic, List<String> names, int count) {
         static final String TOPIC = "topic";
         static final String PARTITION = "partition";
+        static final Items MIRROR = new Items("mirror", "", List.of(), 0);
 
         static Items partitions(String topic, List<String> names) {
             return new Items(names.equals(List.of(topic)) ? TOPIC : PARTITION, topic, names, names.size());

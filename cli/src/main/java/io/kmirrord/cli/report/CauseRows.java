@@ -118,14 +118,14 @@ final class CauseRows {
         if (!cause.isUnnamed()
                 && finding.code() != FindingCode.NOT_SYNCED
                 && finding.code() != FindingCode.TOPIC_MISSING) {
-            return row(
-                    cause,
-                    new CauseRow.Items("mirror", "", List.of(), 0),
-                    words(cause.main()).text(),
-                    cause.text());
+            return row(cause, CauseRow.Items.MIRROR, words(cause.main()).text(), cause.text());
         }
         List<Skipped> items = itemsByReason.getOrDefault(finding.reason(), List.of());
         List<String> kinds = items.stream().map(Skipped::kind).distinct().toList();
+        if (!cause.isUnnamed() && finding.scope().equals(List.of(Skipped.ALL))) {
+            String text = cause.text() + " (" + String.join(", ", kinds) + ")";
+            return row(cause, CauseRow.Items.MIRROR, text, cause.text());
+        }
         String kind = finding.code() == FindingCode.TOPIC_MISSING
                 ? CauseRow.Items.TOPIC
                 : kinds.size() == 1 ? kinds.get(0) : "item";

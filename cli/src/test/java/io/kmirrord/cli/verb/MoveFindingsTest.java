@@ -131,6 +131,18 @@ final class MoveFindingsTest {
     }
 
     @Test
+    void syncsThatFailedAsAWholeAreOneCauseOfTheMirror() {
+        for (String sync : List.of("configs", "groups")) {
+            cluster.state.seed(report(sync, new Skipped(sync, Skipped.ALL, "ROUND_FAILED", "not compared")));
+        }
+        for (String command : List.of("describe west", "failover west")) {
+            assertThat(run(ExitCode.OK, command))
+                    .containsIgnoringWhitespaces("failed (configs, groups) [ROUND_FAILED]")
+                    .doesNotContain(Skipped.ALL);
+        }
+    }
+
+    @Test
     void aTopicThatWasStartedSinceDiscoveryCountedItIsNotLost() {
         cluster.state.seed(
                 report(Coordinated.DISCOVERY, new Skipped("topic", "users", "NOT_CREATED", "is rejected", 50L)));

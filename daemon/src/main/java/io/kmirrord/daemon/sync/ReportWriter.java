@@ -50,7 +50,7 @@ public record ReportWriter(MirrorState state, String subject) {
     /** Writes down that a round came to nothing; what the last one skipped stays. */
     public void failed(String why) {
         Skipped all = new Skipped(
-                subject, "all of them", SyncReason.ROUND_FAILED.name(), "not compared with the source: " + why);
+                subject, Skipped.ALL, SyncReason.ROUND_FAILED.name(), "not compared with the source: " + why);
         write(() ->
                 failure(await(() -> state.topic().read(view -> SyncReports.of(view, state.mirror(), subject))), all));
     }

@@ -22,6 +22,9 @@ public record Skipped(
         String reason,
         String text,
         @Nullable Long offsets) {
+    /** The name of an item that stands for all of its kind. */
+    public static final String ALL = "all of them";
+
     public Skipped(String kind, String name, String reason, String text) {
         this(kind, name, reason, text, null);
     }

@@ -9,7 +9,7 @@ import org.apache.kafka.common.acl.AclBinding;
 
 /** Reports about ACLs that are not synced. They stay the same as long as nothing changes, so that each is written once. Pure. */
 final class AclNotes {
-    private static final String ALL = "all of them";
+    private static final String ALL = Skipped.ALL;
 
     private AclNotes() {}
 

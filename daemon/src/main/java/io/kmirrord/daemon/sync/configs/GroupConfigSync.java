@@ -64,7 +64,7 @@ public final class GroupConfigSync {
             return sync(source, due, delay, nowMs);
         } catch (NoAnswerException e) {
             return List.of(new Skipped(
-                    KIND, "all of them", SyncReason.UNREADABLE.name(), "not synced: " + Problems.text(e.reason())));
+                    KIND, Skipped.ALL, SyncReason.UNREADABLE.name(), "not synced: " + Problems.text(e.reason())));
         }
     }
 

@@ -49,7 +49,7 @@ final class StreamsCheck {
         } catch (NoAnswerException e) {
             return List.of(new Skipped(
                     "groups",
-                    "all of them",
+                    Skipped.ALL,
                     SyncReason.UNREADABLE.name(),
                     "not checked for missing Kafka Streams topics: " + Problems.text(e.reason())));
         }
