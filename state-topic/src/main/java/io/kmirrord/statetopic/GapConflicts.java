@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
@@ -61,24 +57,5 @@ public record GapConflicts(MirrorSettings settings, long gap) {
             // Until the pattern is corrected, daemons give every topic the mark and the gap.
             return List.of();
         }
-    }
-
-    /**
-     * Returns the mirror settings that decide on all undecided topics.
-     *
-     * @param withoutGap the real state logs, which keep stopping without the mark
-     * @param withGap the others; if there are any, the detection ends for future topics too
-     */
-    public Map<String, String> deciding(Collection<String> withoutGap, Collection<String> withGap) {
-        Map<String, String> changes = new LinkedHashMap<>();
-        if (!withGap.isEmpty()) {
-            changes.put(STATE_LOGS, "false");
-        }
-        if (!withoutGap.isEmpty()) {
-            Set<String> named = new LinkedHashSet<>(settings.marks().topics());
-            named.addAll(withoutGap);
-            changes.put(MarkSettings.TOPICS, String.join(",", named));
-        }
-        return changes;
     }
 }

@@ -50,13 +50,10 @@ final class GapConflictsTest {
     }
 
     @Test
-    void everyDecisionEndsTheConflictAndKeepsEarlierNames() {
-        GapConflicts open = conflicts(5_000, Map.of("unmarked.topics", "old-.*"));
-        for (int kept = 0; kept <= LOGS.size(); kept++) {
-            Map<String, String> decision = open.deciding(LOGS.subList(0, kept), LOGS.subList(kept, LOGS.size()));
-            assertThat(conflicts(5_000, decision).undecided(LOGS)).isEmpty();
-        }
-        assertThat(open.deciding(List.of("_schemas"), List.of("rates")))
-                .isEqualTo(Map.of("unmarked.state.logs", "false", "unmarked.topics", "old-.*,_schemas"));
+    void eitherSettingEndsTheConflict() {
+        assertThat(conflicts(5_000, Map.of("unmarked.state.logs", "false")).undecided(LOGS))
+                .isEmpty();
+        assertThat(conflicts(5_000, Map.of("unmarked.topics", "_schemas,rates")).undecided(LOGS))
+                .isEmpty();
     }
 }

@@ -6,6 +6,9 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.OutputFormat;
 import io.kmirrord.cli.io.VersionProvider;
 import io.kmirrord.cli.operation.Invocation;
+import io.kmirrord.cli.report.ConfigReport;
+import io.kmirrord.cli.report.DiffReport;
+import io.kmirrord.cli.report.HistoryReport;
 import io.kmirrord.cli.report.Report;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -55,7 +58,14 @@ abstract class ClusterVerb implements Callable<Integer> {
     }
 
     final void note(String line) {
-        context().console().note(line);
+        context().console().note(addressed(line));
+    }
+
+    /** Returns a text whose suggested commands connect to the named cluster, if there is one. */
+    final String addressed(String text) {
+        return options.cluster()
+                .map(name -> new SuggestedCommands(name, spec.qualifiedName(), mirror()).adapt(text))
+                .orElse(text);
     }
 
     /** Prints a result; returns its exit code. */
@@ -67,7 +77,12 @@ abstract class ClusterVerb implements Callable<Integer> {
     /** Prints a result as the operator wants it: the document, or the text. */
     final void print(Object document, Supplier<String> text) {
         var format = format();
-        context().console().result(format, format.isDocument() ? format.document(document) : text.get());
+        String result = format.isDocument() ? format.document(document) : text.get();
+        boolean data = format.isDocument()
+                || document instanceof ConfigReport
+                || document instanceof DiffReport
+                || document instanceof HistoryReport;
+        context().console().result(format, data ? result : addressed(result));
     }
 
     /** Returns the mirror that the command is about; empty if there is not exactly one. */

@@ -55,7 +55,8 @@ abstract class RequestVerb<R extends Request<?>> extends ClusterVerb {
     }
 
     Consent consent() {
-        return new Consent(arguments().has(Field.YES), context().terminal());
+        return new Consent(
+                arguments().has(Field.YES), prompt -> context().terminal().ask(addressed(prompt)));
     }
 
     final void noteWarnings(LazyState state) {

@@ -86,7 +86,7 @@ final class FirstSwitchoverTest {
                         "would create the state topics on west",
                         "were not checked",
                         "--prepare",
-                        "mirrorctl promote west");
+                        "mirrorctl --cluster east promote west");
         respond(east, false, "group billing has members on both clusters");
         for (String line : List.of("plan switchover west", "switchover west --dry-run")) {
             assertThat(run(ExitCode.REFUSED, line)).contains(CliError.NO_SWITCHOVER.number(), "group billing");

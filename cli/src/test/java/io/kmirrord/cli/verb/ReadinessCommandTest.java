@@ -169,7 +169,8 @@ final class ReadinessCommandTest {
     @ValueSource(strings = {"", "null", "{}", "[", "{\"risk\":\"NONE\"}", "{\"risk\":\"OF_A_LATER_RELEASE\"}"})
     void anUnreadableItemIsUnknown(String stored) {
         damagedDetails.put("users", stored);
-        assertThat(check(ExitCode.OK, ExitCode.PARTIAL)).contains("users (unknown)", "1 unknown, 14 ready");
+        assertThat(check(ExitCode.OK, ExitCode.PARTIAL))
+                .contains("users (unknown)", "1 unknown, 14 ready", Risk.NOT_REPORTED.text());
     }
 
     @Test
@@ -241,5 +242,29 @@ final class ReadinessCommandTest {
                 .contains("__transaction_state", "no running topic")
                 .doesNotContain("declare an order");
         assertThat(run.err()).contains("warning: declare an order");
+    }
+
+    @Test
+    void anOlderOrAbsentCoordinatorIsNamed() {
+        cluster.state.seed(new StateRecord(
+                new RecordKey.Heartbeat(1), new RecordValue.Heartbeat(3, "h", "0.4.0", true, FakeCluster.NOW_MS)));
+        assertThat(cluster.run("check", "west").out()).contains(Risk.OLDER_COORDINATOR.text());
+        cluster.state.seed(new StateRecord(new RecordKey.Heartbeat(1), null));
+        assertThat(cluster.run("check", "west").out()).contains(Risk.NO_COORDINATOR.text());
+    }
+
+    @Test
+    void commandsNameTheClusterInTextButNotInJson() {
+        tornTransactions(List.of("orders"));
+        Map<String, String> named = Map.of(NamedCluster.FILE_VARIABLE, "src/test/resources/east-west.properties");
+        assertThat(cluster.runIn(named, "--cluster", "east", "check", "west").out())
+                .contains(
+                        "  mirrorctl --cluster east config west --set consistent.failover=true",
+                        "`mirrorctl --cluster east end-drill west --topics TOPIC`")
+                .doesNotContainPattern("mirrorctl [a-z]");
+        assertThat(cluster.runIn(named, "--cluster", "east", "check", "west", "-o", "json")
+                        .out())
+                .contains("mirrorctl config west")
+                .doesNotContain("--cluster");
     }
 }

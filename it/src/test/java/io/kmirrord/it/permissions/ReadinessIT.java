@@ -78,12 +78,12 @@ final class ReadinessIT {
         try (Shop shop = new Shop(west)) {
             shop.copy(append());
             awaitEveryLineCounted(west);
-            run("mirrorctl create west --source west --topics 'orders-.*'");
-            assertThat(run("mirrorctl start west")).contains("mirrorctl check west");
+            run("mirrorctl --cluster east create west --source west --topics 'orders-.*'");
+            assertThat(run("mirrorctl --cluster east start west")).contains("mirrorctl --cluster east check west");
             failover = prepare();
 
             // Connect's offsets and the counts get ahead of their input.
-            run("mirrorctl pause west --topics " + Shop.LINES);
+            run("mirrorctl --cluster east pause west --topics " + Shop.LINES);
             String position = "{\"position\":" + Files.size(append()) + "}";
             soon().untilAsserted(() -> {
                 assertThat(values(east, Shop.OFFSETS)).contains(position);
@@ -92,22 +92,22 @@ final class ReadinessIT {
         }
         west.cluster().brokers().forEach(KafkaNode::kill);
         west.daemon().close();
-        Console outage = console("mirrorctl check west");
+        Console outage = console("mirrorctl --cluster east check west");
 
-        assertThat(run("mirrorctl " + failover + " west --yes")).contains("truncated");
+        assertThat(run("mirrorctl --cluster east " + failover + " west --yes")).contains("truncated");
         CLUSTERS.manage(new Shop(east));
         append();
         awaitEveryLineCounted(east);
         assertThat(outage.exitCode()).isEqualTo(ExitCode.PARTIAL);
         assertThat(outage.out())
                 .contains("the source cannot be read")
-                .doesNotContain("Exception", "address map", "address.map", "mirrorctl config");
+                .doesNotContain("Exception", "address map", "address.map", "config west");
     }
 
     /** Returns the command that the report names for the disaster. */
     private static String prepare() throws Exception {
         soon().until(() -> !values(east, Shop.COUNTS).isEmpty());
-        String first = run("mirrorctl check west");
+        String first = run("mirrorctl --cluster east check west");
         assertThat(first)
                 .contains(
                         "transactions:",
@@ -119,15 +119,18 @@ final class ReadinessIT {
                         "drill:",
                         "quotas (unknown):");
         assertThat(first.lines()).hasSizeLessThan(40);
-        soon().untilAsserted(() -> assertThat(run("mirrorctl describe west")).contains("Not ready for a disaster"));
+        soon().untilAsserted(() ->
+                assertThat(run("mirrorctl --cluster east describe west")).contains("Not ready for a disaster"));
         soon().until(() -> openItems() == 8);
         follow(first);
         // The quotas were unreadable until the first round granted the permission.
-        follow(soon().until(() -> console("mirrorctl check west").out(), report -> report.contains("quotas:")));
+        follow(soon().until(
+                        () -> console("mirrorctl --cluster east check west").out(),
+                        report -> report.contains("quotas:")));
+        soon().untilAsserted(() -> assertThat(run("mirrorctl --cluster east check west --strict"))
+                .contains("Ready for a disaster: 15 ready"));
         soon().untilAsserted(() ->
-                assertThat(run("mirrorctl check west --strict")).contains("Ready for a disaster: 15 ready"));
-        soon().untilAsserted(
-                        () -> assertThat(run("mirrorctl describe west")).doesNotContain("Not ready for a disaster"));
+                assertThat(run("mirrorctl --cluster east describe west")).doesNotContain("Not ready for a disaster"));
         assertThat(openItems()).isZero();
         return printed(first, "use `(.*?)` in a disaster").get(0);
     }
@@ -137,12 +140,12 @@ final class ReadinessIT {
             tool(west, command);
         }
         for (String command : printed(report, "(?m)^ +on the destination: (.*)")) {
-            tool(east, command.replace("PASSWORD", Shop.PASSWORD));
+            tool(east, command);
         }
-        for (String command : printed(report, "`(mirrorctl plan .*?)`")) {
+        for (String command : printed(report, "`(mirrorctl --cluster east plan .*?)`")) {
             run(command);
         }
-        for (String command : printed(report, "`(mirrorctl (?:failover|end-drill) .*?)`")) {
+        for (String command : printed(report, "`(mirrorctl --cluster east (?:failover|end-drill) .*?)`")) {
             run(command.replace("TOPIC", Shop.LINES) + " --yes");
         }
         for (String line : printed(report, "source profile on every host: (.*)")) {
@@ -158,9 +161,9 @@ final class ReadinessIT {
                             .restart());
         }
         for (String setting : printed(report, "if you have any, and otherwise (\\S+)[.]")) {
-            run("mirrorctl config west --set " + setting);
+            run("mirrorctl --cluster east config west --set " + setting);
         }
-        for (String command : printed(report, "(?m)^  (mirrorctl config .*)")) {
+        for (String command : printed(report, "(?m)^  (mirrorctl --cluster east config .*)")) {
             run(command);
         }
     }
@@ -174,7 +177,7 @@ final class ReadinessIT {
     }
 
     private static List<String> words(String command) throws Exception {
-        return new ArrayList<>(ToolRun.program("sh", "-c", "printf '%s\\n' " + command)
+        return new ArrayList<>(ToolRun.program("sh", "-c", "PASSWORD=" + Shop.PASSWORD + "; printf '%s\\n' " + command)
                 .out()
                 .lines()
                 .toList());
@@ -199,7 +202,7 @@ final class ReadinessIT {
     /** Keeps a transcript, from which docs/start/prepare.md takes its output. */
     private static Console console(String command) throws Exception {
         List<String> words = words(command);
-        words.set(0, "--cluster=east");
+        assertThat(words.remove(0)).isEqualTo("mirrorctl");
         Console console = Console.in(Map.of("MIRRORCTL_CLUSTERS", named.toString()), words.toArray(String[]::new));
         Files.writeString(
                 CLUSTERS.dir().resolveSibling("readiness-transcript.txt"),

@@ -51,7 +51,7 @@ public enum Risk {
     USERS_MISSING(
             Status.OPEN,
             "these SCRAM users could not authenticate",
-            "create them, or list those that do not move in users.exclude"),
+            "create each with its password in the shell variable PASSWORD, or list those that do not move in users.exclude"),
     STATE_LOG_WITHOUT_GAP(
             Status.OPEN,
             "these look like state logs and get no offset gap, so Flink or Spark would skip records",
@@ -112,7 +112,7 @@ public enum Risk {
     NO_DRILL(
             Status.OPEN,
             "no drill is recorded, so the applications are untested on this cluster",
-            "run `mirrorctl failover MIRROR --drill --topics TOPIC`, test, and run `mirrorctl end-drill MIRROR`"),
+            "run `mirrorctl failover MIRROR --drill --topics TOPIC`, test, and run `mirrorctl end-drill MIRROR --topics TOPIC`"),
     EXTERNAL_OFFSETS(
             Status.UNKNOWN,
             "applications that store offsets outside Kafka, such as Spark, would skip records",

@@ -36,8 +36,7 @@ record AccountRules(Reads reads) {
                 .filter(mechanism -> !local.getOrDefault(user, List.of()).contains(mechanism))
                 .forEach(mechanism -> {
                     users.add(user);
-                    steps.add(ToolCommands.configure(
-                            mechanism + "=[password=PASSWORD]", "--user " + ToolCommands.word(user)));
+                    steps.add(ToolCommands.createUser(user, mechanism));
                 }));
         return ReadinessItem.ifAny(Risk.USERS_MISSING, List.of(), users).resolvedBy(steps, Map.of());
     }

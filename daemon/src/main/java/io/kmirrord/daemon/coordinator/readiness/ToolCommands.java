@@ -16,6 +16,14 @@ final class ToolCommands {
         return new Step(Place.DESTINATION, "kafka-configs.sh --alter " + entity + " --add-config " + word(config));
     }
 
+    /** The shell rejects the command while PASSWORD is unset or empty. The mechanism is one of Kafka's constants. */
+    static Step createUser(String user, String mechanism) {
+        return new Step(
+                Place.DESTINATION,
+                "kafka-configs.sh --alter --user " + word(user) + " --add-config \"" + mechanism
+                        + "=[password=${PASSWORD:?}]\"");
+    }
+
     static String word(String text) {
         return text.matches("[A-Za-z0-9._,:=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.SourceSite;
@@ -36,6 +37,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -231,7 +233,7 @@ final class ReadinessJobTest {
         assertThat(expect(Precaution.USERS, Risk.USERS_MISSING).steps())
                 .extracting(ReadinessItem.Step::text)
                 .containsExactly(
-                        "kafka-configs.sh --alter --user 'o'\\''neil; ls' --add-config 'SCRAM-SHA-512=[password=PASSWORD]'");
+                        "kafka-configs.sh --alter --user 'o'\\''neil; ls' --add-config \"SCRAM-SHA-512=[password=${PASSWORD:?}]\"");
         source.fakeAccounts().quota("user=CN=a,OU=b,client-id=<default>", "producer_byte_rate", 1e7);
         assertThat(expect(Precaution.QUOTAS, Risk.QUOTAS_MISSING).steps())
                 .extracting(ReadinessItem.Step::text)
@@ -336,5 +338,30 @@ final class ReadinessJobTest {
         site.states.desired("m", "orders", null, 1_000, 1, Desired.STOPPED);
         job.run();
         assertThat(job.summary()).isEqualTo(ReadinessSummary.NONE);
+    }
+
+    @Test
+    void missingEvidenceNamesItsCause() {
+        source.fakeAccounts().failQuotas(new UnsupportedVersionException("old"));
+        expect(Precaution.QUOTAS, Risk.SOURCE_TOO_OLD);
+        expect(Precaution.ACLS, Risk.ACLS_NOT_COMPARABLE);
+        site.acls.refuse(new AclRefusal(AclRefusal.Kind.DENIED, "denied"));
+        expect(Precaution.ACLS, Risk.DESTINATION_DENIED);
+    }
+
+    @Test
+    void aPrefixChangesTheAdvice() {
+        source.fakeAcls().put(FakeAcls.read("orders", "User:app"));
+        set(Map.of("topic.prefix", "west."));
+        expect(Precaution.ACLS, Risk.ACLS_NOT_COMPARABLE);
+        expect(Precaution.FAILBACK, Risk.NO_SOURCE_STATE_WITH_PREFIX);
+    }
+
+    @Test
+    void oneTopicTooManyPreventsASwitchover() {
+        for (int number = 0; number < Hold.MAX_TOPICS; number++) {
+            site.states.desired("m", "t-" + number, UUID.randomUUID(), 1_000, 0, Desired.MIRRORING);
+        }
+        expect(Precaution.SWITCHOVER, Risk.TOO_MANY_TOPICS);
     }
 }
