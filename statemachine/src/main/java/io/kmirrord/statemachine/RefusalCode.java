@@ -31,13 +31,13 @@ public enum RefusalCode {
     ALSO_CLAIMED("another mirror claimed the topic at the same time", "exclude it from one of them"),
     EXISTS_AT_DESTINATION(
             "the destination already has a topic of that name",
-            "follow the message or `mirrorctl explain TOPIC`, or exclude the topic"),
+            "run `mirrorctl explain TOPIC` for the remedy, or exclude the topic"),
     NAME_CONFLICT(
             "the topic's name or id conflicts with another destination topic",
-            "follow the message or `mirrorctl explain TOPIC`, or exclude the topic"),
+            "run `mirrorctl explain TOPIC` for the remedy, or exclude the topic"),
     MORE_PARTITIONS_AT_DESTINATION(
             "the topic has more partitions on the destination than on the source",
-            "follow the message or `mirrorctl explain TOPIC`, or exclude the topic"),
+            "run `mirrorctl explain TOPIC` for the remedy, or exclude the topic"),
     REMOTE_STORAGE_AT_DESTINATION(
             "the topic is to use tiered storage, which a node does not support",
             "upgrade the named nodes, or exclude the topic"),
@@ -53,7 +53,9 @@ public enum RefusalCode {
     LOCAL_RECORDS(
             "the start would truncate records that clients wrote on the destination",
             "if the applications use this cluster, leave the topics stopped and run `mirrorctl plan failback`"),
-    UPLOADED_DATA("the records to truncate are in tiered storage", "follow the message, or exclude the topic"),
+    UPLOADED_DATA(
+            "the records to truncate are in tiered storage",
+            "replicate the topic from scratch as in docs/tiered-storage.md, or exclude it"),
     REPLICAS_NOT_READY(
             "a partition to truncate is below its minimum ISR, or is moving to another log directory",
             "retry when the partition is ready, or select the other topics with `--topics`"),
@@ -62,7 +64,8 @@ public enum RefusalCode {
             "check which cluster the applications use; on a standby, stop the consumers"),
     NOT_CREATED(
             "the destination did not create the topic", "resolve the reported error and retry, or exclude the topic"),
-    DELETED_AT_DESTINATION("a mirror topic was deleted on the destination", "stop it, then start it by name"),
+    DELETED_AT_DESTINATION(
+            "a mirror topic was deleted on the destination", "stop it, then start it, both with `--topics TOPIC`"),
     SOURCE_TOPIC_RECREATED(
             "the source has another topic under the name of a mirror topic", "run `mirrorctl explain TOPIC`"),
     NOT_STARTED("a new topic waits because the mirror is paused", "run `mirrorctl resume MIRROR`"),

@@ -125,7 +125,7 @@ public record FailbackPlan(
         }
         return flags.isEmpty()
                 ? Optional.empty()
-                : Optional.of(condition + "run failback with " + String.join(" ", flags));
+                : Optional.of(condition + "run failback with " + String.join(" ", flags) + " for the same topics");
     }
 
     /**

@@ -5,22 +5,26 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Consequence;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.assessment.MoveRule;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Applies the {@link MoveTable} to the assessment that {@code describe} prints. For one thread; blocks.
@@ -35,7 +39,10 @@ public record MoveCheck(
         Move move,
         Predicate<String> selected,
         Set<String> accepted) {
+    /** More obstacles than these are summarized by cause. */
     private static final int OBSTACLES = 8;
+
+    private static final int CAUSES = 20;
 
     public MoveCheck without(Set<String> topics) {
         return new MoveCheck(call, destination, mirror, move, selected.and(topic -> !topics.contains(topic)), accepted);
@@ -101,30 +108,72 @@ public record MoveCheck(
 
     /** Returns the reason of a comparison that has failed, with a line for each of its worst obstacles if there are several. */
     public static String obstacles(RecordValue.Outcome outcome) {
-        List<String> lines = outcome.details()
-                .getOrDefault(DaemonRequest.PromotionCheck.LEFT_BEHIND, "")
-                .lines()
-                .toList();
-        if (lines.size() < 2 || !"LAG".equals(outcome.details().get("code"))) {
+        ObstacleLines found = ObstacleLines.of(outcome);
+        if (found.lines().size() < 2) {
             return outcome.message();
         }
-        return Stream.concat(
-                        lines.stream().limit(OBSTACLES),
-                        lines.size() > OBSTACLES
-                                ? Stream.of("and at least " + (lines.size() - OBSTACLES) + " more")
-                                : Stream.empty())
-                .map(line -> System.lineSeparator() + "  " + line)
-                .collect(Collectors.joining("", "the comparison with the source found", ""));
+        return found.lines().size() > OBSTACLES ? summary(found, List.of()) : listed("", found.lines());
     }
 
-    /** Adds to such a reason the full disks, and the damage that equal end offsets do not show but that would block the next attempt. */
-    public String withUncompared(String reason) {
+    /** Leaves out the causes that quote one of the explained texts. */
+    private static String summary(ObstacleLines found, List<String> explained) {
+        List<List<String>> causes = found.byCause().stream()
+                .filter(same ->
+                        same.stream().noneMatch(line -> explained.stream().anyMatch(line::contains)))
+                .toList();
+        List<String> lines = new ArrayList<>();
+        causes.stream()
+                .limit(CAUSES)
+                .forEach(same -> lines.add(same.get(0)
+                        + (same.size() == 1
+                                ? ""
+                                : " (and " + (found.omitted() > 0 ? "at least " : "") + (same.size() - 1)
+                                        + " more like it)")));
+        if (causes.size() > CAUSES) {
+            lines.add("and " + Plural.of(causes.size() - CAUSES, "more cause"));
+        }
+        return listed(" " + (found.lines().size() + found.omitted()) + " obstacles", lines);
+    }
 
-        return MoveFinding.listing(
-                withFullDisks(reason),
-                findings(observe()).stream()
-                        .filter(one -> one.blocks() && one.rule().consequence() == Consequence.DIFFERENT)
-                        .toList());
+    private static String listed(String count, List<String> lines) {
+        return lines.stream()
+                .map(line -> System.lineSeparator() + "  " + line)
+                .collect(Collectors.joining("", "the comparison with the source found" + count, ""));
+    }
+
+    /**
+     * Adds to such a reason the full disks, and the damage that equal end offsets do not show but that would block the next attempt.
+     * Among many obstacles, the missing topics are replaced by their findings, which count all of them.
+     */
+    public String withUncompared(String reason, ObstacleLines found) {
+        Observation seen = observe();
+        Evidence known = evidence(seen);
+        boolean many = found.lines().size() > OBSTACLES;
+        List<MoveFinding> shown = findings(seen, known).stream()
+                .filter(MoveFinding::blocks)
+                .filter(one ->
+                        one.rule().consequence() == Consequence.DIFFERENT || (many && one.rule() == MoveRule.MISSING))
+                .toList();
+        List<String> explained = known.reports().values().stream()
+                .flatMap(report -> report.skipped().stream())
+                .filter(item -> shown.stream()
+                        .anyMatch(one ->
+                                one.rule() == MoveRule.MISSING && item.reason().equals(one.reason())))
+                .map(Skipped::text)
+                .toList();
+        return MoveFinding.listing(withFullDisks(many ? summary(found, explained) : reason), shown);
+    }
+
+    /** Returns the selected mirror topics that were deleted on the destination. */
+    public Set<String> deleted() {
+        return deleted(evidence(observe()));
+    }
+
+    public static Set<String> deleted(Evidence known) {
+        return known.partitions().stream()
+                .filter(one -> one.local().deleted())
+                .map(PartitionEvidence::topic)
+                .collect(Collectors.toSet());
     }
 
     /** Adds the full disks to the reason why a move was not done. A comparison with the source sees only the lag that they cause. */

@@ -27,10 +27,20 @@ import org.jspecify.annotations.Nullable;
  * Desired states to change.
  *
  * @param patterns which topics; empty: all of the mirror
+ * @param deleted topics that are known to be deleted on the destination, which changes only the text of their steps
  */
-public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatterns patterns, OffsetGapPlan gap) {
+public record DesiredStatePlan(
+        DesiredStateVerb verb, String mirror, TopicPatterns patterns, OffsetGapPlan gap, Set<String> deleted) {
+    public DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatterns patterns, OffsetGapPlan gap) {
+        this(verb, mirror, patterns, gap, Set.of());
+    }
+
     public DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatterns patterns) {
         this(verb, mirror, patterns, OffsetGapPlan.BY_SETTING);
+    }
+
+    public DesiredStatePlan withDeleted(Set<String> topics) {
+        return new DesiredStatePlan(verb, mirror, patterns, gap, topics);
     }
 
     /**
@@ -86,9 +96,7 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
                 goals.add(Goal.standing(topic.topic(), generation, desired));
                 continue;
             }
-            boolean failsOver = verb == DesiredStateVerb.FAILOVER || verb == DesiredStateVerb.DRILL;
-            steps.add((failsOver ? "fail over" : verb.toString()) + " " + topic.topic() + ", desired state "
-                    + topic.state());
+            steps.add(step(topic));
             writes.add(revision(
                     topic,
                     desired,
@@ -109,8 +117,18 @@ public record DesiredStatePlan(DesiredStateVerb verb, String mirror, TopicPatter
             PlainFailover.warnings(view, mirror).forEach(text -> notes.add("warning: " + text));
         }
         Plan plan = new Plan(steps, writes, goals, notes);
-        Plan marked = verb.stops() ? DrillMarks.addTo(plan, view, verb, facts, stamp) : plan;
+        Plan marked = verb.stops()
+                ? DrillMarks.addTo(plan, view, verb, facts, new MoveTarget(mirror, patterns), stamp)
+                : plan;
         return completed(view, facts, topics.isEmpty(), marked, stamp);
+    }
+
+    private String step(StateView.DesiredTopic topic) {
+        if (deleted.contains(topic.topic())) {
+            return "stop mirroring " + topic.topic() + ", which was deleted on the destination";
+        }
+        boolean failsOver = verb == DesiredStateVerb.FAILOVER || verb == DesiredStateVerb.DRILL;
+        return (failsOver ? "fail over" : verb.toString()) + " " + topic.topic() + ", desired state " + topic.state();
     }
 
     /** A promotion or switchover loses no record, so it needs no gap. */

@@ -54,7 +54,8 @@ public final class DrillMarks {
     }
 
     /** Adds the marks to the plan of a stop. If the source is lost during a drill, a real failover takes the drill's topics over. */
-    static Plan addTo(Plan stop, StateView view, DesiredStateVerb verb, MirrorSnapshot facts, Stamp stamp) {
+    static Plan addTo(
+            Plan stop, StateView view, DesiredStateVerb verb, MirrorSnapshot facts, MoveTarget target, Stamp stamp) {
         List<String> selected = stop.goals().stream().map(Goal::topic).toList();
         Map<Boolean, List<String>> stopped = selected.stream()
                 .collect(Collectors.partitioningBy(topic ->
@@ -74,7 +75,7 @@ public final class DrillMarks {
                 notes.add("not part of the drill, because they were stopped earlier: " + Texts.some(earlier));
             }
             if (earlier.size() < selected.size()) {
-                notes.add(ending(facts.mirror()));
+                notes.add(ending(target));
             }
         } else if (!drilled.isEmpty() && (verb == DesiredStateVerb.FAILOVER || verb == DesiredStateVerb.STOP)) {
             records.addAll(removed(facts.mirror(), drilled));
@@ -86,8 +87,8 @@ public final class DrillMarks {
     }
 
     /** Returns the note that names the end of a drill. */
-    public static String ending(String mirror) {
-        return "to end the drill, run: mirrorctl end-drill " + mirror;
+    public static String ending(MoveTarget target) {
+        return "to end the drill, run: mirrorctl end-drill " + target.arguments();
     }
 
     /** Returns the warning of a real failover of topics that are stopped for a drill. */

@@ -9,6 +9,7 @@ import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.statemachine.assessment.Consequence;
 import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.assessment.MoveRule;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -49,8 +50,10 @@ record ChangeText(ChangeReport report, boolean all) {
                 "Lost",
                 loss == null || !report.layout().lost().isEmpty()
                         ? report.layout().lost()
-                        : loss.text() + MoveFinding.uncounted(rows));
-        screen.closing("Next", next(open));
+                        : loss.text()
+                                + RecoveryPointReport.plusTruncation(report.recoveryPoint())
+                                + MoveFinding.uncounted(rows));
+        screen.closing("Next", next(open, unavailable));
         return screen.print();
     }
 
@@ -78,7 +81,12 @@ record ChangeText(ChangeReport report, boolean all) {
         lines.add(line);
     }
 
-    private String next(List<PartitionResult> open) {
+    /** Returns the step after a preview, which both {@code plan} and {@code --dry-run} print. */
+    static String proceeding(String verb) {
+        return "to proceed, run " + verb + " with the same options, but not as a preview";
+    }
+
+    private String next(List<PartitionResult> open, Set<String> unavailable) {
         Layout layout = report.layout();
         if (layout.next().isEmpty() || !layout.remedy().isEmpty()) {
             return layout.remedy();
@@ -86,20 +94,20 @@ record ChangeText(ChangeReport report, boolean all) {
         return switch (report.phase()) {
             case DRY_RUN ->
                 MoveFinding.unblocking(report.mirror(), report.findings())
-                        .orElse(
-                                report.steps().isEmpty()
-                                        ? ""
-                                        : "to proceed, run " + report.verb()
-                                                + " with the same options, without --dry-run");
+                        .orElse(report.steps().isEmpty() ? "" : proceeding(report.verb()));
             case ACKNOWLEDGED -> "run `mirrorctl describe " + report.mirror() + "` to see the progress";
             case ENDED, OUT_OF_TIME -> {
-                if (report.exitCode() == ExitCode.OK) {
+                boolean lacksTopics =
+                        layout.opened() && report.findings().stream().anyMatch(one -> one.rule() == MoveRule.MISSING);
+                if (report.exitCode() == ExitCode.OK && !lacksTopics) {
                     yield layout.next();
                 }
                 String first = open.isEmpty()
                         ? "check which applications need the topics above"
                         : "resolve what the table lists, and repeat the command";
-                yield report.missing().size() == report.partitions().size()
+                yield report.partitions().stream()
+                                .allMatch(one -> one.arrived() != GoalStatus.YES
+                                        || (lacksTopics && unavailable.contains(one.topic())))
                         ? first
                         : first + ". For the other topics, " + layout.next();
             }

@@ -14,6 +14,8 @@ import io.kmirrord.statemachine.assessment.Consequence;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.assessment.MoveEffect;
+import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
@@ -279,10 +281,16 @@ public record PlanReport(
         String failover = PlainFailover.ignoresProtection(assessed.config())
                 ? "add --consistent to this plan, and then run failover with the same options"
                 : "run failover with the same options, which cannot be undone";
-        return assessed.evidence().coverage() instanceof Evidence.Listed
-                ? "the source responds, so prefer switchover or promote, which wait for its records. Otherwise "
-                        + failover
-                : "if the source is lost, " + failover;
+        if (!(assessed.evidence().coverage() instanceof Evidence.Listed)) {
+            return "if the source is lost, " + failover;
+        }
+        boolean needsRepair = MoveTable.entries(Move.PROMOTE, assessed.evidence()).stream()
+                .map(MoveTable.Entry::rule)
+                .anyMatch(rule -> rule.on(Move.PROMOTE) == MoveEffect.BLOCKS && !rule.isTransient());
+        return (needsRepair
+                        ? "the source responds, but a move without loss is blocked; `plan promote` shows why. Resolve that, or "
+                        : "the source responds, so prefer switchover or promote, which wait for its records. Otherwise ")
+                + failover;
     }
 
     private String readiness(List<TopicReport> present, boolean waiting) {

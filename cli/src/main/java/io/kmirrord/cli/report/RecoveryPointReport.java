@@ -71,17 +71,16 @@ public record RecoveryPointReport(
             lines.add("would stay read-only: " + (all ? String.join(", ", left) : Texts.some(left)));
         }
         screen.facts(lines);
-        screen.closing(
-                PlanReport.LOST,
-                loss.text()
-                        + (recoveryPoint.truncatedOffsets() == 0 ? "" : ", plus the truncation")
-                        + MoveFinding.uncounted(rows));
+        screen.closing(PlanReport.LOST, loss.text() + plusTruncation(recoveryPoint) + MoveFinding.uncounted(rows));
         screen.closing(
                 "Next",
-                command == null
-                        ? "to proceed, run failover with the same options, without --dry-run"
-                        : "to accept the recovery point, run `" + command + "`");
+                command == null ? ChangeText.proceeding(verb) : "to accept the recovery point, run `" + command + "`");
         return screen.print();
+    }
+
+    /** Returns the addition to a figure of the unreplicated records; empty if nothing is truncated. */
+    public static String plusTruncation(@Nullable RecoveryPoint point) {
+        return point == null || point.truncatedOffsets() == 0 ? "" : ", plus the truncation";
     }
 
     /** Returns a line for each set of topics; without {@code all}, for the most urgent ones, and the number of the others by status. */

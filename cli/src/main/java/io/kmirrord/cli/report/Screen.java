@@ -97,11 +97,10 @@ final class Screen {
         }
     }
 
-    /** Adds a closing line, such as the loss or the next step, unless the text is empty. */
+    /** Adds a closing line, such as the loss or the next step, unless the text is empty. A full stop follows, so it must not end with a value to copy. */
     void closing(String label, String text) {
         if (!text.isEmpty()) {
-            // A full stop after the value of an option would be copied with it.
-            foot.add(label + ": " + text + (text.matches(".*--[a-z-]+ [\\w.-]+") ? "" : "."));
+            foot.add(label + ": " + text + ".");
         }
     }
 

@@ -10,6 +10,7 @@ import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.failover.ConsistentRun;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.List;
@@ -89,6 +90,10 @@ public record Failover(StateChange stop, Optional<ConsistentPlan> consistent) im
         ChangeMode mode = stop.mode();
         ConsistentRun run = new ConsistentRun(
                 call, state.get(), consistent.get(), mode.timeout(), stop.verb() == DesiredStateVerb.DRILL);
-        return mode.dryRun() ? run.preview() : run.carryOut(mode, consent);
+        try {
+            return mode.dryRun() ? run.preview() : run.carryOut(mode, consent);
+        } catch (CliException e) {
+            throw new MoveTarget(call.mirror(), consistent.get().patterns()).keptIn(e);
+        }
     }
 }

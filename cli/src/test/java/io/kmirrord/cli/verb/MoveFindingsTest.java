@@ -169,7 +169,7 @@ final class MoveFindingsTest {
     void aPromotionComparesAgainAfterItWaitedForAFinding() {
         cluster.topics.put("users", Samples.facts("users", -1));
         cluster.beforeListingBrokers = () -> cluster.topics.put("users", Samples.facts("users", 1));
-        run(ExitCode.OK, "promote west");
+        run(ExitCode.OK, "promote west --yes");
         assertThat(VerbFixture.values(cluster, PromotionCheck.class))
                 .extracting(PromotionCheck::afterStop)
                 .containsExactly(false, false, true);

@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
@@ -146,13 +147,13 @@ final class Scene {
                     "lost" + suffix,
                     "DELETED_AT_DESTINATION",
                     END,
-                    "was deleted on the destination and is not recreated automatically; stop it, then start it to replicate it from scratch");
+                    " was deleted on the destination and is not recreated automatically; stop it, then start it, both with --topics, to replicate it from scratch");
             missing(
                     "a.b" + suffix,
                     "NAME_CONFLICT",
                     50 + number,
-                    "collides with topic 'a_b" + suffix
-                            + "' on the destination; delete that topic, or exclude this one");
+                    ": its name collides with the destination's topic 'a_b" + suffix
+                            + "', because Kafka does not distinguish '.' from '_'; exclude it, or mirror it with another prefix");
             String table = "table" + suffix;
             report(
                     "logs",
@@ -196,7 +197,7 @@ final class Scene {
     }
 
     private void missing(String topic, String reason, long offsets, String text) {
-        Skipped item = new Skipped("topic", topic, reason, "topic '" + topic + "' " + text, offsets);
+        Skipped item = new Skipped("topic", topic, reason, "topic '" + topic + "'" + text, offsets);
         report(Coordinated.DISCOVERY, item);
         survey(topic, offsets, SourceSurvey.UNKNOWN, item);
         obstacles.add(item.text());
@@ -297,7 +298,10 @@ final class Scene {
                                 "code",
                                 "LAG",
                                 DaemonRequest.PromotionCheck.LEFT_BEHIND,
-                                found.stream().limit(200).collect(Collectors.joining("\n"))));
+                                ObstacleLines.ranked(found, 200).stream()
+                                                .limit(200)
+                                                .collect(Collectors.joining("\n"))
+                                        + (found.size() > 200 ? "\nand " + (found.size() - 200) + " more" : "")));
     }
 
     private static Outcome done(String message, Map<String, String> details) {

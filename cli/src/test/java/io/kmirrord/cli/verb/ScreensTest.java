@@ -243,6 +243,47 @@ final class ScreensTest {
                 .containsOnlyOnce(DISK);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "promote west, failover",
+        "switchover west, plan failover",
+        "failover west --drill, end-drill",
+        "failover west --drill --yes -o json, end-drill",
+        "failover west --drill --consistent, end-drill"
+    })
+    void aSuggestedMoveKeepsTheSelection(String command, String suggested) {
+        Scene scene = new Scene(true);
+        scene.killSource();
+        assertThat(text(scene, command + " --topics ord.*"))
+                .contains(suggested + " west --topics 'ord.*'")
+                .doesNotContain("stop the clients");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"promote west", "plan switchover west"})
+    void frequentObstaclesDoNotHideARareOne(String command) {
+        Scene scene = damaged(110);
+        scene.obstacles.add("group billing has members on the source");
+        assertThat(text(scene, command))
+                .contains("221 obstacles", "group billing", "110 topics a mirror topic was deleted")
+                .doesNotContain("topic 'lost", "topic 'a.b");
+    }
+
+    @Test
+    void obstaclesWithoutAFindingAreSummarizedToo() {
+        Scene scene = damaged(0);
+        IntStream.range(0, 30).forEach(number -> scene.obstacles.add("orders-" + number + " is 5 records behind"));
+        scene.obstacles.add("group billing has members on the source");
+        assertThat(text(scene, "promote west"))
+                .contains("orders-0 is 5 records behind (and 29 more like it)", "group billing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover west --consistent", "failover west --consistent --drill"})
+    void theLossIncludesTheTruncation(String command) {
+        assertThat(text(new Scene(true), command)).containsSubsequence("Lost: ", "plus the truncation");
+    }
+
     @Test
     void aCommandWithoutAllShortensNothing() {
         String groups = "a,b,c,d,e,f,g,h,i,j,k,l";

@@ -3,6 +3,8 @@ package io.kmirrord.statemachine.assessment;
 
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +51,39 @@ public final class LiveEvidence {
                     .map(one -> SourceEnd.live(one.logStart(), one.highWatermark(), survey.atMs()))
                     .forEach(source -> unmirrored.add(new Evidence.Unmirrored(name, source)));
         });
-        return reported.with(partitions, new Evidence.Listed(unmirrored));
+        return new Evidence(
+                partitions,
+                named(reported, survey, unmirrored),
+                reported.coordinated(),
+                reported.nodes(),
+                new Evidence.Listed(unmirrored));
+    }
+
+    /** Names the unmirrored topics that discovery's report only counts, which would otherwise appear without their reason. */
+    private static Map<String, RecordValue.SyncReport> named(
+            Evidence reported, SourceSurvey survey, List<Evidence.Unmirrored> unmirrored) {
+        RecordValue.SyncReport report = reported.reports().get(Coordinated.DISCOVERY);
+        if (report == null) {
+            return reported.reports();
+        }
+        Set<String> unnamed = new HashSet<>();
+        unmirrored.forEach(one -> unnamed.add(one.topic()));
+        Map<String, Integer> left = new HashMap<>(report.counts());
+        List<Skipped> items = new ArrayList<>(report.skipped());
+        for (Skipped item : items) {
+            unnamed.remove(item.name());
+            left.merge(item.reason(), -1, Integer::sum);
+        }
+        survey.topics().forEach((name, topic) -> {
+            Skipped item = topic.skipped();
+            if (item != null && unnamed.contains(name) && left.getOrDefault(item.reason(), 0) > 0) {
+                left.merge(item.reason(), -1, Integer::sum);
+                items.add(item);
+            }
+        });
+        Map<String, RecordValue.SyncReport> reports = new HashMap<>(reported.reports());
+        reports.put(Coordinated.DISCOVERY, new RecordValue.SyncReport(items, report.counts(), report.atMs()));
+        return reports;
     }
 
     private static boolean isRecreated(SourceSurvey.Topic topic) {

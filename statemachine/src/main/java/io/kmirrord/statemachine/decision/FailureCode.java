@@ -211,7 +211,7 @@ public enum FailureCode {
     DESTINATION_DELETED(
             false,
             "the topic was deleted on the destination",
-            "the topic was deleted on the destination: stop it, then start it to replicate it from scratch"),
+            "the topic was deleted on the destination: stop it, then start it, both with --topics, to replicate it from scratch"),
     UNEXPECTED(
             true,
             "the daemon met an unexpected error",

@@ -22,6 +22,7 @@ import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.ConsistentPlan.Selection;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
+import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
@@ -48,6 +49,7 @@ import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.OrderAdvice;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -111,10 +113,10 @@ public record ConsistentRun(
                         stamp,
                         true,
                         report -> review(report, outcome, opening)
-                                .with(drill ? List.of(DrillMarks.ending(mirror())) : List.of(), Map.of()),
+                                .with(drill ? List.of(DrillMarks.ending(target())) : List.of(), Map.of()),
                         opening)
                 .await(destination, served, partitions, Map.of(), List.of());
-        return drill ? DesiredStateRun.drilled(result, destination) : result.opening(DesiredStateRun.MOVE);
+        return drill ? DesiredStateRun.drilled(result, destination, target()) : result.opening(DesiredStateRun.MOVE);
     }
 
     private MoveCheck check() {
@@ -206,7 +208,7 @@ public record ConsistentRun(
                 selection.running().isEmpty()
                         ? selection.rewound()
                         : selection.running().stream()
-                                .filter(Predicate.not(DesiredStateRun.deleted(known)::contains))
+                                .filter(Predicate.not(MoveCheck.deleted(known)::contains))
                                 .toList(),
                 point.orElse(null),
                 RecoverySetsReport.of(sets, call.daemonsNowMs(destination)),
@@ -226,12 +228,19 @@ public record ConsistentRun(
         }
 
         List<String> lines = new ArrayList<>();
-        lines.add("--consistent " + DesiredStateRun.effect(preview.topics(), preview.loss()));
+        lines.add("--consistent " + DesiredStateRun.effect(preview.topics(), preview.loss())
+                + RecoveryPointReport.plusTruncation(preview.recoveryPoint()));
         lines.addAll(RecoveryPointReport.preview(Objects.requireNonNull(preview.recoveryPoint())));
         lines.addAll(RecoveryPointReport.sets(preview.recoverySets(), false));
         lines.add("the recovery point is determined again after the confirmation, and can differ");
+        Set<String> deleted = new HashSet<>(selection.running());
+        preview.topics().forEach(deleted::remove);
         preview.warnings().forEach(text -> lines.add("Warning: " + text));
-        consent.ask(call, VERB, destination, String.join(System.lineSeparator(), lines));
+        consent.ask(
+                call,
+                VERB,
+                destination,
+                String.join(System.lineSeparator(), lines) + DesiredStateRun.deletionWarning(deleted));
     }
 
     private CliException notDone(Change change, Plan request, Outcome outcome, Selection selection) {
@@ -253,7 +262,7 @@ public record ConsistentRun(
     private ChangeReport review(ChangeReport report, Outcome outcome, Opening opening) {
         String remedy =
                 "keep exactly-once applications stopped until you have rebuilt their state; run `mirrorctl failover "
-                        + mirror() + "` to open any remaining topics";
+                        + target().arguments() + "` to open any remaining topics";
         List<PartitionResult> results = destination.readToEnd(view -> report.partitions().stream()
                 .map(result -> {
                     if (!outcome.done()) {
@@ -381,9 +390,13 @@ public record ConsistentRun(
         return code.equals(outcome.details().get("code"));
     }
 
+    private MoveTarget target() {
+        return new MoveTarget(mirror(), plan.patterns());
+    }
+
     private String plain() {
-        return "A plain `mirrorctl failover " + mirror() + plan.gap().option()
-                + "` remains available, but can tear transactions";
+        return "A plain `mirrorctl failover " + target().arguments()
+                + plan.gap().option() + "` remains available, but can tear transactions";
     }
 
     private static String again() {

@@ -17,6 +17,7 @@ import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.Goal;
+import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.OffsetGapPlan;
 import io.kmirrord.cli.plan.PlainFailover;
 import io.kmirrord.cli.plan.Plan;
@@ -26,10 +27,10 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.RecoveryPointReport;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
-import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
@@ -69,9 +70,12 @@ public record DesiredStateRun(
         UnaryOperator<ChangeReport> review = opening == null || verb == DesiredStateVerb.DRILL
                 ? UnaryOperator.identity()
                 : opening::withForgottenTopics;
+        // Only a preview looks them up first: no request may delay a failover.
+        Set<String> deleted =
+                verb.stops() && change.dryRun() ? check(destination).deleted() : Set.of();
         ChangeReport report = new Change(
                         call, change, verb.toString(), call.mirror(), agreed, awaitsLeaders, review, opening)
-                .run(destination, view -> plan.decide(view, agreed));
+                .run(destination, view -> plan.withDeleted(deleted).decide(view, agreed));
         if (verb.stops() && change.dryRun()) {
             report = report.with(
                     gapWarnings(destination).stream()
@@ -91,30 +95,34 @@ public record DesiredStateRun(
             case FAILOVER -> report.opening(MOVE + ". " + PlainFailover.RECOVER_FIRST);
             case STOP ->
                 report.opening("if the applications are to use this cluster, move them, and keep the source closed");
-            case DRILL -> drilled(report, destination);
+            case DRILL -> drilled(report, destination, new MoveTarget(call.mirror(), patterns));
             default -> report;
         };
     }
 
     /** Completes the report of a drill, whose applications and unreplicated records stay on the source. */
-    static ChangeReport drilled(ChangeReport report, Destination destination) {
+    static ChangeReport drilled(ChangeReport report, Destination destination, MoveTarget target) {
         if (report.phase() != ChangeReport.Phase.DRY_RUN
                 && destination.read(view -> report.partitions().stream()
                         .map(PartitionResult::topic)
                         .noneMatch(view.drilled(report.mirror())::contains))) {
             return report;
         }
-        String ending = DrillMarks.ending(report.mirror());
+        String ending = DrillMarks.ending(target);
         Figure loss = report.loss();
         return report.opening(
                         "test on this cluster, and keep the applications on the source. To end the drill, run `mirrorctl end-drill "
-                                + report.mirror() + "`")
+                                + target.arguments() + "`")
                 .folding(
                         report.partitions().stream().anyMatch(one -> one.arrived() == GoalStatus.YES)
                                 ? List.of(ending)
                                 : List.of(),
                         "")
-                .withLost(loss == null ? "" : "in a real failover, " + loss.text());
+                .withLost(
+                        loss == null
+                                ? ""
+                                : "in a real failover, " + loss.text()
+                                        + RecoveryPointReport.plusTruncation(report.recoveryPoint()));
     }
 
     /** A stop cannot be undone, so the operator confirms that this is the intended mirror. */
@@ -144,10 +152,7 @@ public record DesiredStateRun(
         warnings.addAll(gapWarnings(destination));
         MoveCheck check = check(destination);
         Evidence known = check.evidence(check.observe());
-        Set<String> deleted = deleted(known);
-        if (!deleted.isEmpty()) {
-            warnings.add("deleted on the destination, and not available afterwards: " + Texts.some(deleted));
-        }
+        Set<String> deleted = MoveCheck.deleted(known);
         consent.ask(
                 call,
                 verb.toString(),
@@ -159,18 +164,20 @@ public record DesiredStateRun(
                                 Figure.of(StopDetails.loss(known)))
                         + warnings.stream()
                                 .map(text -> System.lineSeparator() + "Warning: " + text)
-                                .collect(Collectors.joining()));
+                                .collect(Collectors.joining())
+                        + deletionWarning(deleted));
     }
 
     private List<String> gapWarnings(Destination destination) {
         return GapWarnings.of(destination, call.mirror(), gap, Snapshot.wanted(patterns));
     }
 
-    static Set<String> deleted(Evidence known) {
-        return known.partitions().stream()
-                .filter(one -> one.local().deleted())
-                .map(PartitionEvidence::topic)
-                .collect(Collectors.toSet());
+    /** Returns the line that a prompt appends for deleted topics; empty if there are none. */
+    static String deletionWarning(Set<String> deleted) {
+        return deleted.isEmpty()
+                ? ""
+                : System.lineSeparator() + "Warning: deleted on the destination, and not available afterwards: "
+                        + Texts.some(deleted);
     }
 
     static String effect(List<String> names, Figure loss) {

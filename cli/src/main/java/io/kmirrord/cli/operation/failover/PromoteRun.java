@@ -15,14 +15,17 @@ import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.assessment.MoveRule;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
@@ -60,17 +63,22 @@ public final class PromoteRun {
         List<String> names = destination.readToEnd(view -> plan.topics(view, Long.MAX_VALUE));
         if (!change.dryRun() && (!names.isEmpty() || destination.read(plan::awaitsTopics))) {
             requireCurrentCoordinator(destination);
+            Set<String> deleted = consent.isOpen() ? check.deleted() : Set.of();
             consent.ask(
                     call,
                     VERB,
                     destination,
                     "waits until the replication lag is zero, then stops replication and makes these topics writable on the"
-                            + " destination: " + Texts.some(names));
+                            + " destination: "
+                            + Texts.some(names.stream()
+                                    .filter(name -> !deleted.contains(name))
+                                    .toList()) + DesiredStateRun.deletionWarning(deleted));
             names = awaitReady(check, plan, stamp, change.timeout());
         }
         Set<String> compared = Set.copyOf(names);
         Stamp stopped = stamp.at(call.clock().millis());
-        DesiredStatePlan stop = new DesiredStatePlan(DesiredStateVerb.PROMOTE, call.mirror(), plan.patterns());
+        DesiredStatePlan stop = new DesiredStatePlan(DesiredStateVerb.PROMOTE, call.mirror(), plan.patterns())
+                .withDeleted(change.dryRun() ? check.deleted() : Set.of());
         Opening opening = Opening.before(check);
         return new Change(
                         call,
@@ -160,13 +168,19 @@ public final class PromoteRun {
         }
         CliException failure = "LAG".equals(outcome.details().get("code"))
                 ? CliError.LAGGING.withRemedy(
-                        "stop the clients on the source and resolve what is listed, then retry. To leave a topic behind, select the others with"
-                                + " --topics, or exclude it. To accept the loss of unreplicated records instead, run `mirrorctl failover "
+                        beforeRetry(check)
+                                + ". To accept the loss of unreplicated records instead, run `mirrorctl failover "
                                 + call.mirror() + "`",
                         call.mirror(),
-                        check.withUncompared(MoveCheck.obstacles(outcome)))
+                        check.withUncompared(MoveCheck.obstacles(outcome), ObstacleLines.of(outcome)))
                 : CliError.REFUSED_BY_DAEMON.with(VERB, call.mirror(), outcome.message(), "");
         throw carried.rejected(destination, failure.withReason(outcome.details().get("code")), outcome.message());
+    }
+
+    private static String beforeRetry(MoveCheck check) {
+        return check.findings(check.observe()).stream().anyMatch(one -> one.rule() == MoveRule.NO_SOURCE)
+                ? "a promotion needs the source, so retry when it responds"
+                : "stop the clients on the source and resolve what is listed, then retry. To leave a topic behind, select the others with --topics, or exclude it";
     }
 
     /** Adds the comparison with the source to the report of the stop. The source is not fenced, so it may have changed. */
@@ -191,7 +205,7 @@ public final class PromoteRun {
         }
         String remedy =
                 "stop the clients that still use the source. If no client has written to the destination yet, run `mirrorctl start "
-                        + call.mirror() + "` with the same topics and promote again";
+                        + new MoveTarget(call.mirror(), plan.patterns()).arguments() + "` and promote again";
         List<String> left = outcome.details()
                 .getOrDefault(PromotionCheck.LEFT_BEHIND, outcome.message())
                 .lines()

@@ -8,6 +8,7 @@ import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,8 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
      * @param problem empty if nothing would be left behind
      * @param transactionalIds empty if the coordinator did not try to list them
      */
-    record Result(Optional<String> problem, List<String> notes, Optional<String> transactionalIds) {}
+    record Result(
+            Optional<String> problem, List<String> notes, Optional<String> transactionalIds, ObstacleLines obstacles) {}
 
     /** Throws NO_SWITCHOVER unless the coordinator is running and serves these checks. */
     void requireCoordinator() {
@@ -49,7 +51,8 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
                 .orElseGet(() -> new Result(
                         Optional.of("the mirror's coordinator on " + destination.name() + " did not respond in time"),
                         List.of(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        ObstacleLines.NONE));
     }
 
     private static Result result(RecordValue.Outcome outcome, long stoppedMs) {
@@ -64,6 +67,7 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
                         .getOrDefault(DaemonRequest.PromotionCheck.NOTES, "")
                         .lines()
                         .toList(),
-                Optional.ofNullable(outcome.details().get(DaemonRequest.SwitchoverCheck.TRANSACTIONAL_IDS)));
+                Optional.ofNullable(outcome.details().get(DaemonRequest.SwitchoverCheck.TRANSACTIONAL_IDS)),
+                ObstacleLines.of(outcome));
     }
 }

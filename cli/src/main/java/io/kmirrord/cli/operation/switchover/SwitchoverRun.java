@@ -29,6 +29,7 @@ import io.kmirrord.cli.operation.failback.RpoReversal;
 import io.kmirrord.cli.operation.switchover.HoldRequests.Write;
 import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
+import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
@@ -137,7 +138,8 @@ public final class SwitchoverRun {
         requireKeptUp();
         notes.add("the daemons of " + pair.peer().name()
                 + " were not checked, because it has no state topic yet; add --prepare to `mirrorctl plan switchover` to create it."
-                + " If it does not run kmirrord, use `mirrorctl promote " + call.mirror() + "`");
+                + " If it does not run kmirrord, use `mirrorctl promote "
+                + new MoveTarget(call.mirror(), patterns).arguments() + "`");
         SwitchoverPlan plan = plan(SourceHolds.NONE);
         return planned(plan, firstSteps(plan));
     }
@@ -290,7 +292,8 @@ public final class SwitchoverRun {
                 patterns.texts(), false, PromotionCheck.BEFORE_STOP, change.timeout(), "nothing was changed");
         if (result.problem().isPresent()) {
             String problem = result.problem().get();
-            String reason = pair.here().change(destination -> check(destination).withUncompared(problem));
+            String reason =
+                    pair.here().change(destination -> check(destination).withUncompared(problem, result.obstacles()));
             CliException blocked = CliError.NO_SWITCHOVER.with(call.mirror(), reason);
             throw blocked.withRemedy(blocked.remedy() + ". To leave a topic behind, select the others with --topics");
         }

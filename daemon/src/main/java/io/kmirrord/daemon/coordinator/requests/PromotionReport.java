@@ -5,6 +5,7 @@ import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import java.util.Comparator;
 import java.util.List;
@@ -65,7 +66,7 @@ final class PromotionReport {
                         "code",
                         unfit ? worst.name() : "LAG",
                         PromotionCheck.LEFT_BEHIND,
-                        joined(texts, IN_DETAILS, "\n")));
+                        joined(ObstacleLines.ranked(texts, IN_DETAILS), IN_DETAILS, "\n")));
     }
 
     /**

@@ -59,7 +59,7 @@ public final class TopicIdentity {
                 RefusalCode.SOURCE_TOPIC_RECREATED,
                 "topic '" + own.topic()
                         + "' was deleted and recreated on the source, and the new topic is not replicated; "
-                        + (own.state() == Desired.STOPPED ? "" : "stop it, then ")
+                        + (own.state() == Desired.STOPPED ? "" : "stop it with --topics, then ")
                         + "exclude it. Only if no application uses the destination's topic and its records are not needed, delete that topic and start it again");
     }
 
@@ -68,8 +68,8 @@ public final class TopicIdentity {
                 RefusalCode.DELETED_AT_DESTINATION,
                 "topic '" + topic
                         + (stopped
-                                ? "' is stopped and exists only on the source; start it to replicate it from scratch, or exclude it"
-                                : "' was deleted on the destination and is not recreated automatically; stop it, then start it"
+                                ? "' is stopped and exists only on the source; start it with --topics to replicate it from scratch, or exclude it"
+                                : "' was deleted on the destination and is not recreated automatically; stop it, then start it, both with --topics,"
                                         + " to replicate it from scratch"));
     }
 
@@ -80,6 +80,6 @@ public final class TopicIdentity {
                         + (stopped
                                 ? "; exclude it, or see what mirrorctl start --topics " + topic
                                         + " --dry-run reports if its applications use the source"
-                                : "; stop it in this mirror. " + TopicCheck.replacement(topic)));
+                                : "; stop it in this mirror with --topics. " + TopicCheck.replacement(topic)));
     }
 }
