@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LineWrapTest {
     private static final int WIDTH = 80;
@@ -37,7 +38,8 @@ final class LineWrapTest {
     void everythingFitsATerminalOf80ColumnsAndNoWordIsLost(Path file) throws IOException {
         var text = Files.readString(file);
         var shown = shown(OutputFormat.TABLE, text);
-        assertThat(shown.lines()).allMatch(line -> line.length() <= WIDTH);
+        assertThat(shown.lines())
+                .allMatch(line -> line.length() <= WIDTH || line.matches(" +(mirrorctl |on the [a-z]+: kafka-).*"));
         assertThat(shown).isEqualToIgnoringWhitespace(text);
     }
 
@@ -45,6 +47,13 @@ final class LineWrapTest {
     void theLastColumnStaysAColumn() {
         var shown = shown(OutputFormat.TABLE, "orders-0  FAILED  " + "word ".repeat(20));
         assertThat(shown.lines().skip(1)).allMatch(line -> line.startsWith(" ".repeat(18) + "word"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"  mirrorctl config west", "      on the source: kafka-acls.sh --add"})
+    void aCommandOnItsOwnLineCanBePasted(String start) {
+        String command = start + " --option 'a b'".repeat(10);
+        assertThat(shown(OutputFormat.TABLE, command).lines()).containsExactly(command);
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.io;
 
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -11,15 +12,18 @@ final class LineWrap {
     /** Two spaces stand before a column of a table. */
     private static final String GAP = "  ";
 
+    /** Half of a pasted command would run. The terminal wraps such a line without a line break. */
+    private static final Pattern COMMAND = Pattern.compile(" +(on the [a-z]+: )?(mirrorctl|kafka-[a-z-]+\\.sh) ");
+
     private LineWrap() {}
 
-    /** Returns the text with lines of at most so many characters; a longer word has a line of its own. */
+    /** Returns the text with lines of at most so many characters; a longer word or command has a line of its own. */
     static String of(String text, int width) {
         return text.lines().map(line -> line(line, width)).collect(Collectors.joining(System.lineSeparator()));
     }
 
     private static String line(String line, int width) {
-        if (line.length() <= width) {
+        if (line.length() <= width || COMMAND.matcher(line).lookingAt()) {
             return line;
         }
         var text = new StringBuilder();

@@ -11,8 +11,7 @@ import java.util.Map;
 
 /** The advice about a failover without {@code --consistent}, for its plan, its prompt and its result. Pure. */
 public final class PlainFailover {
-    private static final String RECOVERY =
-            "/usr/share/doc/kmirrord/runbooks/failover.md#recover-exactly-once-applications";
+    private static final String RECOVERY = "/usr/share/doc/kmirrord/runbooks/failover.md";
 
     /** The warning of a plan for a mirror that cannot fail over consistently. */
     public static final String EXACTLY_ONCE =
