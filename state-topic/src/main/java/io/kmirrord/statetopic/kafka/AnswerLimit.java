@@ -2,18 +2,26 @@
 package io.kmirrord.statetopic.kafka;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.DefaultHostResolver;
+import org.apache.kafka.clients.HostResolver;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.KafkaAdminClient;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Bounds the answers that Kafka's clients accept. They allocate what the other side announces, up to 2 GiB, and have no setting
  * for that (KAFKA-4090): the first bytes of a TLS alert announce 352 MB, which ends a daemon by OutOfMemoryError. Brokers bound
- * requests by a number that clients have too, and set to unlimited; it is set here. Admin clients and idempotent producers start
- * to connect in their constructors, so their first connection to a bootstrap server can be unlimited. Stateless.
+ * requests by a number that clients have too, and set to unlimited; it is set here. An idempotent producer starts
+ * to connect in its constructor, so its first connection, which goes to the local cluster, can be unlimited. Stateless.
  */
 public final class AnswerLimit {
     /** Configs of 10,000 topics take about 30 MB. */
@@ -25,13 +33,33 @@ public final class AnswerLimit {
 
     private AnswerLimit() {}
 
-    /** Returns the same client, which closes connections that announce more. */
-    public static Admin of(Admin admin) {
-        set(admin, "client", SELECTOR);
-        return admin;
+    /** As {@link Admin#create}. The client's thread connects immediately, so its first host lookup waits for the limit. */
+    static Admin admin(Map<String, Object> properties) {
+        CompletableFuture<Boolean> limited = new CompletableFuture<>();
+        HostResolver resolver = host -> {
+            limited.join();
+            return new DefaultHostResolver().resolve(host);
+        };
+        try {
+            Method create = KafkaAdminClient.class.getDeclaredMethod(
+                    "createInternal",
+                    AdminClientConfig.class,
+                    Class.forName(KafkaAdminClient.class.getName() + "$TimeoutProcessorFactory"),
+                    HostResolver.class);
+            create.setAccessible(true);
+            Admin admin = (Admin) create.invoke(null, new AdminClientConfig(properties), null, resolver);
+            set(admin, "client", SELECTOR);
+            return admin;
+        } catch (ReflectiveOperationException e) {
+            throw e.getCause() instanceof RuntimeException rejected
+                    ? rejected
+                    : new KafkaException("cannot create an Admin client; use the kafka-clients jar of this package", e);
+        } finally {
+            limited.complete(true);
+        }
     }
 
-    /** As {@link #of(Admin)}. */
+    /** Returns the same client, which closes connections that announce more. */
     public static <K, V> KafkaConsumer<K, V> of(KafkaConsumer<K, V> consumer) {
         set(consumer, "delegate", "client", "client", SELECTOR);
         return consumer;
@@ -42,7 +70,7 @@ public final class AnswerLimit {
         return producer;
     }
 
-    /** As {@link #of(Admin)}. */
+    /** As {@link #of(KafkaConsumer)}. */
     public static NetworkClient of(NetworkClient network) {
         set(network, SELECTOR);
         return network;

@@ -55,7 +55,7 @@ public final class RoutedClients {
     public static Admin admin(Map<String, Object> properties) {
         return Routes.in(properties)
                 .map(routes -> admin(new AdminClientConfig(properties), bootstrap(properties), routes))
-                .orElseGet(() -> AnswerLimit.of(Admin.create(properties)));
+                .orElseGet(() -> AnswerLimit.admin(properties));
     }
 
     /** {@link Admin#create} starts a thread that connects immediately, so the network client is built first. */

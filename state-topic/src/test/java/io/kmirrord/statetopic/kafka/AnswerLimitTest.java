@@ -17,6 +17,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 /** A listener that speaks TLS answers the first request of a plain client with an alert, which reads as a frame of 352 MB. */
@@ -45,10 +46,11 @@ final class AnswerLimitTest {
         return Map.of("bootstrap.servers", "127.0.0.1:" + server.getLocalPort(), "request.timeout.ms", 60_000);
     }
 
-    @Test
+    /** The first connection races with the creation. */
+    @RepeatedTest(value = 50, failureThreshold = 1)
     void anAdminClientDoesNotWaitForAGiantAnswer() throws IOException {
         try (ServerSocket server = server();
-                Admin admin = AnswerLimit.of(Admin.create(client(server)))) {
+                Admin admin = RoutedClients.admin(client(server))) {
             var unused = admin.describeCluster().clusterId();
             assertThat(afterAnAlert(server)).isEqualTo(-1);
             admin.close(Duration.ZERO);
