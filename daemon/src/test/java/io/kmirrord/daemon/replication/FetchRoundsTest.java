@@ -234,6 +234,8 @@ final class FetchRoundsTest {
 
     @Test
     void aCatchUpDoesNotWait() {
+        // Reads ahead would bypass the lanes, and the fake delays them in real time.
+        source.spare(0);
         first.maxBytes = 1;
         start(100);
         IntStream.range(0, 8).forEach(batch -> first.write(40));
