@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.OutputFormat;
+import io.kmirrord.statemachine.settings.Commands;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -38,8 +39,7 @@ final class LineWrapTest {
     void everythingFitsATerminalOf80ColumnsAndNoWordIsLost(Path file) throws IOException {
         var text = Files.readString(file);
         var shown = shown(OutputFormat.TABLE, text);
-        assertThat(shown.lines())
-                .allMatch(line -> line.length() <= WIDTH || line.matches(" +(mirrorctl |on the [a-z]+: kafka-).*"));
+        assertThat(shown.lines()).allMatch(line -> line.length() <= WIDTH || line.matches(" *[^ `]*`[^`]*`[^ `]*"));
         assertThat(shown).isEqualToIgnoringWhitespace(text);
     }
 
@@ -53,7 +53,16 @@ final class LineWrapTest {
     @ValueSource(strings = {"  mirrorctl config west", "      on the source: kafka-acls.sh --add"})
     void aCommandOnItsOwnLineCanBePasted(String start) {
         String command = start + " --option 'a b'".repeat(10);
-        assertThat(shown(OutputFormat.TABLE, command).lines()).containsExactly(command);
+        assertThat(shown(OutputFormat.TABLE, Commands.bare(command)).lines()).containsExactly(command);
+    }
+
+    @Test
+    void aCommandInASentenceIsNotBroken() {
+        String command = "`mirrorctl failover west --topics orders`";
+        for (int words = 0; words < 20; words++) {
+            assertThat(shown(OutputFormat.TABLE, "word ".repeat(words) + command + ", then retry"))
+                    .contains(command);
+        }
     }
 
     @Test

@@ -80,7 +80,7 @@ final class ClientErrors {
         };
         return error == CliError.LOGIN_REFUSED
                 ? error.withRemedy(
-                        "set security.protocol and the related SSL or SASL properties in --command-config",
+                        "set security.protocol and the related SSL or SASL properties in {--command-config}",
                         text(failure))
                 : error.with(text(failure));
     }

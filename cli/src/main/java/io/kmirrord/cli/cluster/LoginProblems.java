@@ -23,23 +23,23 @@ final class LoginProblems {
             return CliError.UNREACHABLE.withRemedy("retry: the cluster limits the rate of new connections", why);
         }
         if (refused instanceof UnsupportedSaslMechanismException) {
-            return CliError.LOGIN_REFUSED.withRemedy("correct sasl.mechanism in --command-config", why);
+            return CliError.LOGIN_REFUSED.withRemedy("correct sasl.mechanism in {--command-config}", why);
         }
         if (refused instanceof IllegalSaslStateException) {
             return CliError.LOGIN_REFUSED.withRemedy(
-                    "correct security.protocol in --command-config: the listener does not appear to use SASL", why);
+                    "correct security.protocol in {--command-config}: the listener does not appear to use SASL", why);
         }
         return CliError.LOGIN_REFUSED.with(why);
     }
 
     private static String remedyOfTls(String why) {
         if (why.contains("certification path") || why.contains("trustAnchors")) {
-            return "correct ssl.truststore.location in --command-config: the truststore must contain the CA that issued the brokers'"
+            return "correct ssl.truststore.location in {--command-config}: the truststore must contain the CA that issued the brokers'"
                     + " certificates";
         }
         if (why.contains("subject alternative") || why.contains("No name matching")) {
             return "connect to the brokers with a host name that their certificates contain";
         }
-        return "correct ssl.keystore.location and ssl.truststore.location in --command-config";
+        return "correct ssl.keystore.location and ssl.truststore.location in {--command-config}";
     }
 }

@@ -11,6 +11,7 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,7 +77,7 @@ public final class Direction {
                     reverse,
                     "paused on " + returned.name(),
                     "run `mirrorctl --cluster " + returned.name() + " resume "
-                            + reverse.mirror().mirror() + "`");
+                            + reverse.mirror().mirror() + " --topics " + reverse.name() + "`");
         }
     }
 
@@ -176,8 +177,8 @@ public final class Direction {
                     .map(topic -> CliError.NO_FAILBACK.withRemedy(
                             topic.remedy(), mirror, "topic " + topic.topic() + ": " + topic.reason()))
                     .orElseGet(() -> CliError.NO_FAILBACK.withRemedy(
-                            "check --topics; `mirrorctl describe " + mirror
-                                    + " --all` lists the topics and their states",
+                            "check --topics; `mirrorctl --cluster " + (onOne ? one : other).name() + " describe "
+                                    + mirror + " --all` lists the topics and their states",
                             mirror,
                             "none of these topics is failed over: " + Texts.some(names)));
         }
@@ -223,7 +224,7 @@ public final class Direction {
             String command = "`mirrorctl --cluster " + active.name() + " %s "
                     + drilled.get(0).mirror().mirror();
             throw error.withRemedy(
-                    "run " + command.replace("%s", "end-drill")
+                    "run " + command.replace("%s", "end-drill") + Commands.TOPICS
                             + "`, or select the other topics with --topics. Only if "
                             + returned.name() + " was lost during the drill and the applications moved, first run "
                             + command.replace("%s", "failover") + " --topics TOPICS` without --drill",

@@ -9,6 +9,8 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,11 +24,13 @@ import java.util.stream.Collectors;
  * A failback, and the confirmations that it needs. Immutable.
  *
  * @param mirror as the operator named it
+ * @param patterns the operator's selection
  * @param uploaded partitions whose records to truncate are in tiered storage
  * @param liveGroups the groups that consume the topics on the returned cluster; an empty optional if that is unknown
  */
 public record FailbackPlan(
         String mirror,
+        TopicPatterns patterns,
         Direction direction,
         ReverseMirror reverse,
         Divergence divergence,
@@ -214,9 +218,14 @@ public record FailbackPlan(
     }
 
     private String next() {
+        // With a prefix, the reverse mirror has other names for the selected topics.
+        List<String> selection =
+                patterns.isEmpty() || direction.topics().stream().allMatch(patterns::matches)
+                        ? patterns.texts()
+                        : Commands.only(direction.topics());
         return "keep the applications on " + active()
                 + ". To move them back once replication has caught up, run `mirrorctl --cluster " + returned()
-                + " plan switchover " + reverse.name() + "`";
+                + " plan switchover " + reverse.name() + Commands.topics(selection) + "`";
     }
 
     /** Returns the report of a failback that changes nothing. */

@@ -12,6 +12,7 @@ import io.kmirrord.cli.plan.RestorePlan;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.OrderSetting;
@@ -219,7 +220,7 @@ public record ReverseMirror(
         if (!lost.isEmpty()) {
             notes.add("cannot convert " + Texts.some(lost) + " of mirror " + forward.mirror()
                     + " to the returned cluster's topic names, so new topics may not be replicated; add patterns with"
-                    + " `mirrorctl start` on the reverse mirror");
+                    + " `start --topics` on the reverse mirror");
         }
         return lostExcludes.isEmpty() ? converted(forward, definition.started()) : List.of();
     }
@@ -261,8 +262,8 @@ public record ReverseMirror(
             if (!topics.isEmpty()) {
                 String cluster = direction.returned().name();
                 throw error.withRemedy(
-                        "run `mirrorctl --cluster " + cluster + " config " + reverse.mirror() + " --remove-exclude '"
-                                + exclude + "'`, then retry",
+                        "run `mirrorctl --cluster " + cluster + " config " + reverse.mirror() + " --remove-exclude "
+                                + Commands.word(exclude) + "`, then retry",
                         reverse.mirror(),
                         "on " + cluster + ", it excludes " + Texts.some(topics));
             }
@@ -320,10 +321,10 @@ public record ReverseMirror(
         long unnamed = StateView.counts(forward.notSynced().values()).getOrDefault(SyncReason.LOCAL_TOPIC.name(), 0)
                 - localTopics(forward).count();
         if (unnamed > 0) {
-            notes.add(
-                    "warning: the reverse mirror may replicate " + unnamed + " of the topics that "
-                            + direction.active().name()
-                            + " already had as the standby, because their names are not recorded; exclude them by a pattern with `mirrorctl config --add-exclude`");
+            notes.add("warning: the reverse mirror may replicate " + unnamed + " of the topics that "
+                    + direction.active().name()
+                    + " already had as the standby, because their names are not recorded; exclude them by a pattern with `mirrorctl --cluster "
+                    + direction.returned().name() + " config --add-exclude`");
         }
         noteLocal(direction, local, notes);
         return Stream.concat(
@@ -382,7 +383,8 @@ public record ReverseMirror(
         if (!topics.isEmpty()) {
             notes.add("the reverse mirror excludes these topics, which "
                     + direction.active().name() + " already had as the standby: " + Texts.some(topics)
-                    + "; to replicate one, run `mirrorctl config --remove-exclude` on that mirror");
+                    + "; to replicate one, run `mirrorctl --cluster "
+                    + direction.returned().name() + " config --remove-exclude` on that mirror");
         }
     }
 
@@ -392,7 +394,8 @@ public record ReverseMirror(
                     "warning: the reverse mirror excludes these topics, which missed the last reversal and are writable on both clusters: "
                             + Texts.some(topics) + "; only if the records on "
                             + direction.returned().name()
-                            + " are not needed, delete the topic on that cluster, run `mirrorctl config --remove-exclude`, and start it");
+                            + " are not needed, delete the topic on that cluster, run `mirrorctl --cluster "
+                            + direction.returned().name() + " config --remove-exclude`, and start it");
         }
     }
 

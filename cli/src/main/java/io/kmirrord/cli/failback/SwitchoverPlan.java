@@ -8,6 +8,7 @@ import io.kmirrord.cli.plan.DesiredStatePlan;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
@@ -55,9 +56,9 @@ public record SwitchoverPlan(
                                 .toList()));
         if (forward.topicNames().hasPrefix()) {
             throw CliError.NO_SWITCHOVER.withRemedy(
-                    "stop the applications, run `mirrorctl promote " + mirror
+                    "stop the applications, run `mirrorctl promote " + mirror + Commands.TOPICS
                             + "`, start them with the destination's topic" + " names, then run `mirrorctl failback "
-                            + mirror + "`",
+                            + mirror + Commands.TOPICS + "`",
                     mirror,
                     "it has " + forward.topicNames().text()
                             + ", and running clients cannot move to topics with other names");
@@ -89,7 +90,7 @@ public record SwitchoverPlan(
             throw CliError.NO_SWITCHOVER.withRemedy(
                     "to make " + source.name() + " the source, run `mirrorctl --cluster " + source.name()
                             + " switchover "
-                            + direction.following().get(0).mirror().mirror() + "`",
+                            + direction.following().get(0).mirror().mirror() + Commands.TOPICS + "`",
                     mirror,
                     "it was failed over, and " + source.name() + " already mirrors " + destination.name());
         }
@@ -144,7 +145,7 @@ public record SwitchoverPlan(
         }
         if (committedTo.isEmpty() && !topic.isFollowing()) {
             throw CliError.NO_SWITCHOVER.withRemedy(
-                    "run `mirrorctl plan failback " + mirror + "`, or " + others,
+                    "run `mirrorctl plan failback " + mirror + Commands.TOPICS + "`, or " + others,
                     mirror,
                     "topic " + topic.name() + " was stopped without a switchover, so it is writable on both clusters");
         }

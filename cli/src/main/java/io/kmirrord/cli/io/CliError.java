@@ -39,7 +39,7 @@ public enum CliError {
             1010,
             "cannot unset '%s': it is not set for mirror '%s'; current settings: %s",
             "run `mirrorctl config {2:MIRROR}` to see the keys that can be unset"),
-    BAD_CLIENT_CONFIG(1011, "invalid client configuration: %s", "correct the property in --command-config"),
+    BAD_CLIENT_CONFIG(1011, "invalid client configuration: %s", "correct the property in {--command-config}"),
     BAD_TOPIC_NAME(
             1012, "invalid name for the state or progress topic: %s", "correct --state-topic or --progress-topic"),
     NOTHING_TO_PRUNE(
@@ -96,7 +96,7 @@ public enum CliError {
     ALREADY_STARTED(
             2005,
             "mirror '%s' has already started these topics: %s",
-            "remove them from --topics; run `mirrorctl resume {1:MIRROR}` for paused topics or `mirrorctl recover {1:MIRROR}` for failed ones"),
+            "remove them from --topics; run `mirrorctl resume {1:MIRROR}{topics}` for paused topics or `mirrorctl recover {1:MIRROR}{topics}` for failed ones"),
     RESERVED_TOPIC(
             2006, "topic '%s' is internal and cannot be mirrored", "remove it from the list of topics and retry"),
     NO_TOPIC_MATCHES(
@@ -110,11 +110,11 @@ public enum CliError {
     TOPIC_STOPPED(
             2009,
             "topic '%s' of mirror '%s' is stopped",
-            "after a failover or promotion, run `mirrorctl plan failback {2:MIRROR}`; to end a drill, run `mirrorctl end-drill {2:MIRROR}`"),
+            "after a failover or promotion, run `mirrorctl plan failback {2:MIRROR}{topics}`; to end a drill, run `mirrorctl end-drill {2:MIRROR}{topics}`"),
     STATE_TOPIC_MISSING(
             2010,
             "the state topic does not exist: %s",
-            "check --bootstrap-server and --state-topic; on a new destination, `mirrorctl create` creates the topic with the first mirror"),
+            "check {--bootstrap-server} and --state-topic; on a new destination, `mirrorctl create` creates the topic with the first mirror"),
     FOREIGN_FORMAT(
             2011,
             "the state topic is not in kmirrord's format: %s",
@@ -164,7 +164,7 @@ public enum CliError {
     NO_FAILBACK(
             2028,
             "cannot fail back mirror '%s', and nothing was changed: %s",
-            "resolve the reported cause, then run `mirrorctl plan failback {1:MIRROR}` with the same clusters"),
+            "resolve the reported cause, then run `mirrorctl plan failback {1:MIRROR}{topics}` with the same clusters"),
     FAILBACK_UNCONFIRMED(
             2029,
             "the failback of mirror '%s' needs confirmation, and nothing was changed: it would %s%s",
@@ -173,15 +173,15 @@ public enum CliError {
     NO_SWITCHOVER(
             2030,
             "cannot switch over mirror '%s', and nothing was changed: %s",
-            "resolve the reported cause, then run `mirrorctl plan switchover {1:MIRROR}`"),
+            "resolve the reported cause, then run `mirrorctl plan switchover {1:MIRROR}{topics}`"),
     SOURCE_WITHOUT_BRIDGE(
             2031,
             "cannot switch over mirror '%s', because its source cannot be fenced: %s",
-            "start the daemons on the source; if they run, their /readyz names the cause, such as a missing permission on the state topic. If the source cannot run kmirrord, stop the source's clients yourself, then run `mirrorctl promote {1:MIRROR}`"),
+            "start the daemons on the source; if they run, their /readyz names the cause, such as a missing permission on the state topic. If the source cannot run kmirrord, stop the source's clients yourself, then run `mirrorctl promote {1:MIRROR}{topics}`"),
     NO_ABORT(
             2032,
             "cannot abort the switchover of mirror '%s': %s",
-            "run `mirrorctl switchover {1:MIRROR}` to complete it"),
+            "run the switchover again with the same options to complete it; `mirrorctl describe {1:MIRROR}` shows its command line"),
     NO_DRILL(
             2033,
             "mirror '%s' has no drill of %s, and nothing was changed",
@@ -189,19 +189,19 @@ public enum CliError {
     NO_RECOVERY_POINT(
             2040,
             "cannot fail over mirror '%s' consistently, and nothing was changed%s: %s",
-            "resolve the reason, then retry; a partition that lags can catch up only while the source is available. `mirrorctl plan failover {1:MIRROR} --consistent` shows which topics have a recovery point, and --exclude leaves out the others. A plain `mirrorctl failover {1:MIRROR}` remains available, but can tear transactions"),
+            "resolve the reason, then retry; a partition that lags can catch up only while the source is available. `mirrorctl plan failover {1:MIRROR}{topics} --consistent` shows which topics have a recovery point, and --exclude leaves out the others. A plain `mirrorctl failover {1:MIRROR}{topics}{stop options}` remains available, but can tear transactions"),
     FAILOVER_IN_PROGRESS(
             2041,
             "cannot run %s on mirror '%s': a consistent failover is in progress for %s",
-            "run `mirrorctl failover {2:MIRROR} --consistent` with the same topics to wait for it"),
+            "run `mirrorctl failover {2:MIRROR} --topics TOPICS --consistent` with the topics of that failover to wait for it"),
     RPO_LIMITED(
             2050,
             "cannot %s mirror '%s': the source would reject writes to these topics, which have an RPO limit: %s",
-            "select other topics, or run `mirrorctl rpo release {2:MIRROR}` for them first"),
+            "select other topics, or run `mirrorctl rpo release {2:MIRROR}{topics}` for them first"),
     RPO_FAILED(
             2051,
             "%s of mirror '%s' failed, and %s: %s",
-            "resolve the cause and run the command again; `mirrorctl list` shows the limits, and `mirrorctl rpo release {2:MIRROR}` removes them"),
+            "resolve the cause and run the command again; `mirrorctl list` shows the limits, and `mirrorctl rpo release {2:MIRROR}{topics}` removes them"),
     TOPIC_POLICY(
             2052,
             "the destination's create-topic policy rejects a topic that kmirrord needs: %s",
@@ -226,7 +226,7 @@ public enum CliError {
     NOT_AUTHORIZED(
             3001,
             "not authorized: %s",
-            "grant the permission to the principal in --command-config; docs/security.md lists the ACLs for operators and viewers"),
+            "grant the permission to the principal in {--command-config}; docs/security.md lists the ACLs for operators and viewers"),
     FILE_DENIED(3002, "permission denied for file %s", "change the file's permissions, or specify another file"),
     SOURCE_DENIED(
             3003,
@@ -235,7 +235,7 @@ public enum CliError {
     LOGIN_REFUSED(
             3004,
             "authentication with the destination failed: %s",
-            "correct the username and password in sasl.jaas.config of --command-config"),
+            "correct the username and password in sasl.jaas.config of {--command-config}"),
 
     API_UNAUTHENTICATED(
             3010, "not authenticated: %s", "send the password or token of a Kafka user in the Authorization header"),
@@ -249,7 +249,7 @@ public enum CliError {
     UNREACHABLE(
             4001,
             "the cluster is unreachable: %s",
-            "check --bootstrap-server, the network and the brokers, then retry"),
+            "check {--bootstrap-server}, the network and the brokers, then retry"),
     SOURCE_UNREACHABLE(
             4002,
             "the daemons cannot reach the source of mirror '%s': %s",
@@ -281,11 +281,11 @@ public enum CliError {
     FAILOVER_UNFINISHED(
             5004,
             "the consistent failover of mirror '%s' is not complete, and %s: %s",
-            "keep the applications stopped, and repeat the command to wait again; `mirrorctl describe {1:MIRROR}` shows the progress. A plain `mirrorctl failover {1:MIRROR}` opens the topics immediately, but abandons the guarantee"),
+            "keep the applications stopped, and repeat the command to wait again; `mirrorctl describe {1:MIRROR}` shows the progress. A plain `mirrorctl failover {1:MIRROR}{topics}{stop options}` opens the topics immediately, but abandons the guarantee"),
     NO_PREVIEW(
             5005,
             "the recovery point of mirror '%s' is unknown, and nothing was changed: %s",
-            "check the daemons with `mirrorctl describe {1:MIRROR}`, then retry. A plain `mirrorctl failover {1:MIRROR}` needs no coordinator, but can tear transactions"),
+            "check the daemons with `mirrorctl describe {1:MIRROR}`, then retry. A plain `mirrorctl failover {1:MIRROR}{topics}{stop options}` needs no coordinator, but can tear transactions"),
     API_RESULT_UNKNOWN(
             5010,
             "the operation on mirror '%s' has no result: its server has stopped, or cannot write to the state topic",
@@ -338,7 +338,7 @@ public enum CliError {
 
     /** Returns what an operator does about it. */
     public String remedy() {
-        return VALUE.matcher(remedy).replaceAll("$2");
+        return CliException.withDefaults(VALUE.matcher(remedy).replaceAll("$2"));
     }
 
     /** Returns the exception, with the values that the text wants. */

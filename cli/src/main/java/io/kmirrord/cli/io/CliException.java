@@ -1,13 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.io;
 
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoverySets;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Ends the command with an exit code and a message that names the bad value, the accepted ones and what to do. */
+/**
+ * Ends the command with an exit code and a message that names the bad value, the accepted ones and what to do. A remedy can contain
+ * {@link Commands#TOPICS} and the placeholders of this class, which the callers that know their values fill in.
+ */
 public final class CliException extends RuntimeException {
+    /** Stands for the place where the cluster's address is set. */
+    public static final String BOOTSTRAP = "{--bootstrap-server}";
+
+    /** Stands for the place where the client's properties are set. */
+    public static final String CONFIG = "{--command-config}";
+
+    /** Stands for the options that a plain failover shares with a consistent one. */
+    public static final String STOP_OPTIONS = "{stop options}";
+
     private static final long serialVersionUID = 1L;
 
     private final int exitCode;
@@ -44,7 +58,7 @@ public final class CliException extends RuntimeException {
 
     private CliException(
             CliError error, String detail, String remedy, @Nullable String reason, @Nullable Recovery recovery) {
-        super(error.number() + ": " + detail + System.lineSeparator() + "  what to do: " + remedy);
+        super(error.number() + ": " + detail + System.lineSeparator() + "  what to do: " + withDefaults(remedy));
         this.exitCode = error.exitCode();
         this.error = error;
         this.detail = detail;
@@ -56,6 +70,40 @@ public final class CliException extends RuntimeException {
     /** Returns the same with another remedy. */
     public CliException withRemedy(String other) {
         return error == null ? this : new CliException(error, detail, other, reason, recovery);
+    }
+
+    /** Returns the same with a further sentence in its remedy. */
+    public CliException withAdvice(String sentence) {
+        return withRemedy(remedy + ". " + sentence);
+    }
+
+    /** Returns the same with a text before its remedy. */
+    public CliException withRemedyAfter(String text) {
+        return withRemedy(text + remedy);
+    }
+
+    /** Returns the same with a value for a placeholder of the remedy, unless it already has one. */
+    public CliException filling(String placeholder, String value) {
+        return withRemedy(remedy.replace(placeholder, value));
+    }
+
+    /** Returns the same with commands for these patterns; for all topics if there are none. */
+    public CliException selecting(List<String> patterns) {
+        return filling(Commands.TOPICS, Commands.topics(patterns));
+    }
+
+    /** Returns the same as an error of a named cluster; see {@link Commands#on}. */
+    public CliException on(String cluster) {
+        return error == null
+                ? new CliException(exitCode, Commands.on(cluster, detail), getCause())
+                : new CliException(error, Commands.on(cluster, detail), Commands.on(cluster, remedy), reason, recovery);
+    }
+
+    static String withDefaults(String template) {
+        return template.replace(Commands.TOPICS, "")
+                .replace(STOP_OPTIONS, "")
+                .replace(BOOTSTRAP, "--bootstrap-server")
+                .replace(CONFIG, "--command-config");
     }
 
     /** Returns the same with the origin of the invalid value, such as a field of a request, before its message. */
@@ -97,6 +145,6 @@ public final class CliException extends RuntimeException {
 
     /** Returns what to do, empty if the message says it. */
     public String remedy() {
-        return remedy;
+        return withDefaults(remedy);
     }
 }

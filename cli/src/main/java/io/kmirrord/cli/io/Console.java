@@ -25,14 +25,13 @@ public record Console(PrintWriter out, PrintWriter err, int width) {
 
     /** A result, flushed. Tables are fitted to the terminal; documents are for programs and stay as they are. */
     public void result(OutputFormat format, String text) {
-        var lines = Printable.lines(text);
-        out.println(format.isDocument() ? lines : LineWrap.of(lines, width));
+        out.println(format.isDocument() ? Printable.lines(text) : LineWrap.of(text, width));
         out.flush();
     }
 
     /** A line of progress or advice, flushed. */
     public void note(String line) {
-        err.println(LineWrap.of(Printable.lines(line), width));
+        err.println(LineWrap.of(line, width));
         err.flush();
     }
 }

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.io;
 
+import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.Printable;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Breaks long lines for a terminal. Without a terminal, as in a pipe, lines stay whole, so that they can be searched.
@@ -13,17 +17,33 @@ final class LineWrap {
     private static final String GAP = "  ";
 
     /** Half of a pasted command would run. The terminal wraps such a line without a line break. */
-    private static final Pattern COMMAND = Pattern.compile(" +(on the [a-z]+: )?(mirrorctl|kafka-[a-z-]+\\.sh) ");
+    private static final Pattern QUOTED = Pattern.compile("`[^`]*`");
+
+    /** Replaces the spaces of a command during the layout. A printable line cannot contain it. */
+    private static final char GLUE = 0;
 
     private LineWrap() {}
 
-    /** Returns the text with lines of at most so many characters; a longer word or command has a line of its own. */
+    /** Returns the printable text, with lines of at most so many characters; a longer word or command has a line of its own. */
     static String of(String text, int width) {
-        return text.lines().map(line -> line(line, width)).collect(Collectors.joining(System.lineSeparator()));
+        // Only a line feed ends a line: a carriage return must be escaped.
+        String whole = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
+        return Stream.of(whole.split("\n", -1))
+                .map(line -> marked(line, width))
+                .collect(Collectors.joining(System.lineSeparator()));
+    }
+
+    private static String marked(String line, int width) {
+        if (line.contains(Commands.BARE)) {
+            return Printable.line(line.replaceFirst(Commands.BARE, ""));
+        }
+        String glued = QUOTED.matcher(Printable.line(line))
+                .replaceAll(command -> Matcher.quoteReplacement(command.group().replace(' ', GLUE)));
+        return line(glued, width).replace(GLUE, ' ');
     }
 
     private static String line(String line, int width) {
-        if (line.length() <= width || COMMAND.matcher(line).lookingAt()) {
+        if (line.length() <= width) {
             return line;
         }
         var text = new StringBuilder();

@@ -8,6 +8,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.progress.ProgressLines;
 import io.kmirrord.cli.progress.Waiter;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateView;
@@ -43,6 +44,12 @@ public record Invocation(
         return new Invocation(other, cluster, destinations, clock, stamps, notes, interactive);
     }
 
+    /** Returns the same context, for notes whose commands are for a named cluster. */
+    public Invocation notingOn(String name) {
+        return new Invocation(
+                mirror, cluster, destinations, clock, stamps, line -> note(Commands.on(name, line)), interactive);
+    }
+
     public Stamp stamp() {
         return stamps.get();
     }
@@ -59,7 +66,7 @@ public record Invocation(
     /** Opens the state topic of another cluster. */
     public Destination open(Endpoint other, boolean create) {
         Destination destination = destinations.open(other.config(), create, clock);
-        noteIdleDaemons(destination);
+        other.name().map(this::notingOn).orElse(this).noteIdleDaemons(destination);
         return destination;
     }
 

@@ -7,13 +7,13 @@ import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Consequence;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveRule;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -101,7 +101,7 @@ public record MoveCheck(
         throw error.withRemedy(
                 "resolve these causes (see `mirrorctl describe " + mirror
                         + " --all`), or select the other topics with --topics. To proceed regardless, add --accept "
-                        + Texts.shellWord(String.join(",", names)),
+                        + Commands.word(String.join(",", names)),
                 mirror,
                 withFullDisks(MoveFinding.listing("these findings block it", blocking)));
     }

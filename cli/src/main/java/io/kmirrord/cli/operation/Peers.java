@@ -55,10 +55,12 @@ public final class Peers {
                     })
                     .get(WORK.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException | TimeoutException | CliException e) {
-            call.note("continuing without cluster " + clusterId + ": "
-                    + (e instanceof TimeoutException
-                            ? "no response"
-                            : Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+            call.notingOn(name.orElse("PEER"))
+                    .note("continuing without cluster " + clusterId + ": "
+                            + (e instanceof TimeoutException
+                                    ? "no response"
+                                    : Objects.requireNonNullElse(e.getCause(), e)
+                                            .getMessage()));
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -6,6 +6,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Spelling;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.Skipped;
@@ -83,8 +84,8 @@ public record ConfigEditPlan(
     private List<String> notes(StateView view, List<String> started) {
         var notes = new ArrayList<String>();
         if (!includes.add().isEmpty()) {
-            notes.add("added topics are not mirrored until they are started: mirrorctl start " + mirror + " --topics "
-                    + String.join(",", includes.add().texts()));
+            notes.add("added topics are not mirrored until they are started: `mirrorctl start " + mirror
+                    + Commands.topics(includes.add().texts()) + "`");
         }
         var ended = includes.remove().stream().filter(started::contains).toList();
         if (!ended.isEmpty()) {
@@ -119,7 +120,7 @@ public record ConfigEditPlan(
                 ? List.of()
                 : List.of(Plural.of(live.size(), "started topic is", "started topics are")
                         + " now excluded but still mirrored, including " + live.get(0)
-                        + "; to end mirroring: mirrorctl stop " + mirror + " --topics "
-                        + String.join(",", excludes.add().texts()));
+                        + "; to end mirroring: `mirrorctl stop " + mirror
+                        + Commands.topics(excludes.add().texts()) + "`");
     }
 }

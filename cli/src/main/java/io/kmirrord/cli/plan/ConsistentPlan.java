@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.DesiredState;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -192,7 +193,7 @@ public record ConsistentPlan(
     }
 
     private static String option(String name, List<String> values) {
-        return values.isEmpty() ? "" : " " + name + " " + Texts.shellWord(String.join(",", values));
+        return values.isEmpty() ? "" : " " + name + " " + Commands.word(String.join(",", values));
     }
 
     /** Returns whether the desired state shows that the coordinator has completed a topic's consistent failover. */

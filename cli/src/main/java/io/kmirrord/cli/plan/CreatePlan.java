@@ -87,8 +87,8 @@ public record CreatePlan(
                 List.of("create mirror " + mirror + " of " + SourceSettings.name(config)),
                 records,
                 List.of(),
-                List.of("replication has not started; to start it, run: mirrorctl start " + mirror
-                        + (includes.isEmpty() ? " --topics PATTERN,..." : "")));
+                List.of("replication has not started; to start it, run `mirrorctl start " + mirror
+                        + (includes.isEmpty() ? " --topics PATTERN,...`" : "`")));
     }
 
     /** Returns the settings with a source, which is a profile or addresses. Throws CONTRADICTION if they name another. */

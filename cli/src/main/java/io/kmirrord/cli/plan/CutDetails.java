@@ -110,6 +110,6 @@ public record CutDetails(int cuts, long records, long bytes, Map<String, String>
     /** Returns one line for operators. */
     public String summary(String mirror) {
         return records + " (" + Plural.of(bytes, "byte") + ", in " + Plural.of(cuts, "truncation")
-                + "), salvaged first: mirrorctl salvage list " + mirror;
+                + "), salvaged first: `mirrorctl salvage list " + mirror + "`";
     }
 }

@@ -88,7 +88,7 @@ public final class DrillMarks {
 
     /** Returns the note that names the end of a drill. */
     public static String ending(MoveTarget target) {
-        return "to end the drill, run: mirrorctl end-drill " + target.arguments();
+        return "to end the drill, run `mirrorctl end-drill " + target.arguments() + "`";
     }
 
     /** Returns the warning of a real failover of topics that are stopped for a drill. */

@@ -37,9 +37,4 @@ public final class Texts {
         var shown = names.stream().sorted().limit(SHOWN).collect(Collectors.joining(", "));
         return names.size() > SHOWN ? shown + " and " + (names.size() - SHOWN) + " more" : shown;
     }
-
-    /** Returns a text as one word of a POSIX shell. */
-    public static String shellWord(String word) {
-        return word.matches("[A-Za-z0-9._,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-    }
 }

@@ -134,7 +134,7 @@ public final class GoalCheck {
             return new PartitionResult(goal.topic(), partition, name, GoalStatus.WAITING, reason, "");
         }
         var failure = state.failure();
-        var remedy = failure == null ? "" : failure.code().remedy();
+        var remedy = failure == null ? "" : failure.code().remedy(desired.mirror());
         return new PartitionResult(
                 goal.topic(),
                 partition,

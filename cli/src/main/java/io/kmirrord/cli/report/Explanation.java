@@ -2,6 +2,7 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.plan.Patterns;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
@@ -66,12 +67,12 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
     }
 
     private static Finding pattern(String topic, String mirror, RecordValue.Mirror definition) {
-        var start = "mirrorctl start " + mirror + " --topics " + topic;
+        var start = "mirrorctl start " + mirror + " --topics " + Commands.word(topic);
         var excluded = matching(definition.excludes(), topic);
         if (excluded.isPresent()) {
             return new Finding(
                     "mirror " + mirror + " excludes topic " + topic + " with pattern " + excluded.get(),
-                    "mirrorctl config " + mirror + " --remove-exclude '" + excluded.get() + "'");
+                    "mirrorctl config " + mirror + " --remove-exclude " + Commands.word(excluded.get()));
         }
         if (Editions.skipsAsTooling(definition, topic)) {
             return new Finding(
@@ -112,7 +113,9 @@ public record Explanation(String name, List<MirrorReport> mirrors, List<Finding>
         }
         for (var finding : findings) {
             blocks.add(finding.text()
-                    + (finding.command().isEmpty() ? "" : System.lineSeparator() + "    " + finding.command()));
+                    + (finding.command().isEmpty()
+                            ? ""
+                            : System.lineSeparator() + "    " + Commands.bare(finding.command())));
         }
         return blocks.isEmpty()
                 ? "no mirrors"

@@ -28,27 +28,31 @@ public record FailbackReport(
      * Returns the steps for topics that were stopped on this cluster.
      *
      * @param confirmed whether the coordinator checked that the source has not taken the topics back
+     * @param selection the operator's {@code --topics} option, with a leading space; empty if there is none
      * @param names of the mirror that was stopped
      */
-    public static FailbackReport of(String mirror, List<String> topics, boolean confirmed, TopicNames names) {
+    public static FailbackReport of(
+            String mirror, List<String> topics, boolean confirmed, String selection, TopicNames names) {
         List<String> notes = new ArrayList<>();
         notes.add("this cluster took over " + Texts.some(topics) + " from the source of mirror " + mirror
                 + "; starting that mirror again would truncate the records written since");
         if (!confirmed) {
             notes.add(
                     "the coordinator is too old to report whether the source has taken the topics back; if the applications"
-                            + " use the source, preview with `mirrorctl start " + mirror + " --dry-run` instead");
+                            + " use the source, preview with `mirrorctl start " + mirror + selection
+                            + " --dry-run` instead");
         }
         notes.add("to fail back, use the failback command with named clusters, or run these steps on the former source;"
                 + " docs/runbooks/failback.md has the details:");
+        String reverse = selection.isEmpty() ? "REVERSE" : "REVERSE --topics TOPICS";
         List<String> steps = List.of(
                 "unless the reverse mirror exists, create it: " + ON_FORMER_SOURCE
                         + "create REVERSE --source THIS_CLUSTER"
                         + names.reversed().options() + " --topics TOPICS --check"
                         + (names.hasPrefix() ? ", with the former source's topic names" : ""),
-                "preview the truncation: " + ON_FORMER_SOURCE + "plan failback REVERSE",
-                "replicate the difference: " + ON_FORMER_SOURCE + "start REVERSE",
-                "stop the applications on this cluster, then: " + ON_FORMER_SOURCE + "promote REVERSE",
+                "preview the truncation: " + ON_FORMER_SOURCE + "plan failback " + reverse,
+                "replicate the difference: " + ON_FORMER_SOURCE + "start " + reverse,
+                "stop the applications on this cluster, then: " + ON_FORMER_SOURCE + "promote " + reverse,
                 "move the applications to the former source");
         return new FailbackReport(
                 "failback",

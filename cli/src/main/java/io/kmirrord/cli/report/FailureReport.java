@@ -24,7 +24,7 @@ record FailureReport(
         String whatToDo) {
 
     /** Returns null for a state that is no failure. */
-    static @Nullable FailureReport of(Recorded state, int maxAttempts) {
+    static @Nullable FailureReport of(String mirror, Recorded state, int maxAttempts) {
         var failure = state.failure();
         if (failure == null || state.state() != StateName.FAILED) {
             return null;
@@ -36,7 +36,7 @@ record FailureReport(
                 maxAttempts,
                 state.nextRetryMs() < 0 ? null : Durations.utc(state.nextRetryMs()),
                 state.resume().name(),
-                failure.code().remedy());
+                failure.code().remedy(mirror));
     }
 
     /** Returns when it is tried again. */

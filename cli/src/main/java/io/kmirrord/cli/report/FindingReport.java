@@ -1,16 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
+import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Health;
 import io.kmirrord.statemachine.assessment.MirrorReports;
+import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
+import io.kmirrord.statemachine.settings.Commands;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +37,39 @@ record FindingReport(
         String text,
         String remedy) {
 
-    /** The facts about a mirror that a finding's text uses. */
-    record About(String mirror, Evidence evidence, @Nullable String sourceAwaySince) {}
+    /**
+     * The facts about a mirror that a finding's text uses.
+     *
+     * @param partial whether the mirror has topics that the operator did not select
+     */
+    record About(String mirror, Evidence evidence, @Nullable String sourceAwaySince, boolean partial) {
+        static About of(Observation seen, Evidence evidence) {
+            return new About(
+                    seen.facts().mirror(),
+                    evidence,
+                    seen.sourceAwaySince(evidence),
+                    !topics(evidence.partitions().stream())
+                            .containsAll(seen.facts().topics().keySet()));
+        }
+
+        /** Returns the whole mirror if it is selected; otherwise the selected topics in a scope, or all selected ones if it has none. */
+        CommandTarget target(List<String> scope) {
+            if (!partial) {
+                return CommandTarget.of(mirror);
+            }
+            Set<String> names = Set.copyOf(scope);
+            Set<String> affected = topics(evidence.partitions().stream()
+                    .filter(one -> names.contains(one.topic()) || names.contains(one.name())));
+            return new CommandTarget(
+                    mirror,
+                    Commands.only(affected.isEmpty() ? topics(evidence.partitions().stream()) : affected),
+                    false);
+        }
+
+        private static Set<String> topics(Stream<PartitionEvidence> partitions) {
+            return partitions.map(PartitionEvidence::topic).collect(Collectors.toSet());
+        }
+    }
 
     static FindingReport of(Finding finding, About mirror) {
         return new FindingReport(
@@ -41,7 +79,7 @@ record FindingReport(
                 finding.count(),
                 finding.scope(),
                 text(finding, mirror),
-                MirrorReports.remedy(finding, mirror.evidence(), mirror.mirror()));
+                MirrorReports.remedy(finding, mirror.evidence(), mirror.target(finding.scope())));
     }
 
     private static String text(Finding finding, About mirror) {

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param notSynced groups, configs and the like that are not synced, and why; of many some of each reason
  * @param notSyncedCounts all of that by reason
  * @param assessment of {@code evidence}
+ * @param partial whether the mirror has other topics than those of {@code evidence}
  */
 @JsonPropertyOrder({
     "mirror",
@@ -72,7 +73,8 @@ public record MirrorReport(
         List<Skipped> notSynced,
         Map<String, Integer> notSyncedCounts,
         @JsonIgnore Evidence evidence,
-        @JsonIgnore Assessment assessment) {
+        @JsonIgnore Assessment assessment,
+        @JsonIgnore boolean partial) {
     /**
      * Puts together what is known.
      *
@@ -108,7 +110,12 @@ public record MirrorReport(
                 syncs.stream().flatMap(report -> report.skipped().stream()).toList(),
                 StateView.counts(syncs),
                 evidence,
-                Assessment.of(evidence, seen.heartbeats().nowMs()));
+                Assessment.of(evidence, seen.heartbeats().nowMs()),
+                reports.size() < facts.topics().size());
+    }
+
+    FindingReport.About about() {
+        return new FindingReport.About(mirror, evidence, sourceAwaySince, partial);
     }
 
     @JsonProperty
@@ -120,7 +127,7 @@ public record MirrorReport(
     @JsonProperty
     List<FindingReport> findings() {
         return assessment.findings().stream()
-                .map(finding -> FindingReport.of(finding, new FindingReport.About(mirror, evidence, sourceAwaySince)))
+                .map(finding -> FindingReport.of(finding, about()))
                 .toList();
     }
 
@@ -185,7 +192,8 @@ public record MirrorReport(
                 skipped,
                 Map.of(),
                 about,
-                about.equals(evidence) ? assessment : Assessment.of(about, 0));
+                about.equals(evidence) ? assessment : Assessment.of(about, 0),
+                partial || about.partitions().size() < evidence.partitions().size());
     }
 
     /** Returns the partitions that are not to be stopped yet and have a leader. */
@@ -219,12 +227,12 @@ public record MirrorReport(
         var waitMs = MirrorSettings.usable(config)
                 .map(settings -> settings.configs().shrinkWaitMs())
                 .orElse(Long.MAX_VALUE);
-        var command = "mirrorctl config " + mirror + " --set on.source.shrink=";
+        var command = "`mirrorctl config " + mirror + " --set on.source.shrink=";
         return waitMs == Long.MAX_VALUE
-                ? "only retention deletes them on the destination; to delete them now: " + command + "apply"
+                ? "only retention deletes them on the destination; to delete them now: " + command + "apply`"
                 : "they will be deleted on the destination at "
                         + Instant.parse(since).plusMillis(waitMs) + "; to delete them now: " + command
-                        + "apply; to keep them: " + command + "keep";
+                        + "apply`; to keep them: " + command + "keep`";
     }
 
     /** Settings that another release wrote, and this one does not know, are no reason to show nothing. */

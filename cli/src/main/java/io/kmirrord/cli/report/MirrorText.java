@@ -47,8 +47,7 @@ final class MirrorText {
     }
 
     private String print(boolean detailed) {
-        CauseRows words =
-                new CauseRows(new FindingReport.About(mirror.mirror(), mirror.evidence(), mirror.sourceAwaySince()));
+        CauseRows words = new CauseRows(mirror.about());
         List<Cause> causes = Causes.of(entries(detailed), mirror.evidence());
         Map<String, TopicReport> topics =
                 mirror.topics().stream().collect(Collectors.toMap(TopicReport::topic, topic -> topic));
@@ -79,7 +78,8 @@ final class MirrorText {
                     PlanReport.LOST, Figure.of(mirror.assessment().loss()).text() + MoveFinding.uncounted(rows));
         }
         if (Verdict.isSourceDown(mirror)) {
-            screen.closing("Next", FindingCode.SOURCE_UNREACHABLE.remedy(mirror.mirror()));
+            screen.closing(
+                    "Next", FindingCode.SOURCE_UNREACHABLE.remedy(mirror.about().target(List.of())));
         } else if (!rows.isEmpty() && !all) {
             screen.closing(
                     "Next",

@@ -49,16 +49,12 @@ public record MoveFinding(
 
     /** Returns the findings that are relevant to a move which has not changed anything yet. */
     public static List<MoveFinding> of(Move move, MirrorReport mirror, Set<String> accepted) {
-        return of(
-                move, new FindingReport.About(mirror.mirror(), mirror.evidence(), mirror.sourceAwaySince()), accepted);
+        return of(move, mirror.about(), accepted);
     }
 
     /** Returns the same without the cost of a report of every partition. */
     public static List<MoveFinding> of(Move move, Observation seen, Evidence evidence, Set<String> accepted) {
-        return of(
-                move,
-                new FindingReport.About(seen.facts().mirror(), evidence, seen.sourceAwaySince(evidence)),
-                accepted);
+        return of(move, FindingReport.About.of(seen, evidence), accepted);
     }
 
     private static List<MoveFinding> of(Move move, FindingReport.About mirror, Set<String> accepted) {

@@ -122,7 +122,7 @@ record PartitionReport(
                 state == null || state.memory().offsetGaps().own() == 0
                         ? null
                         : known(state.memory().offsetGaps().own()),
-                state == null ? null : FailureReport.of(state, maxAttempts),
+                state == null ? null : FailureReport.of(desired.mirror(), state, maxAttempts),
                 figure.certainty(),
                 figure.asOf(),
                 evidence.source().isCurrent(),

@@ -2,11 +2,11 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.facts.Heartbeats;
-import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -79,11 +79,7 @@ public record ReadinessReport(
         Map<String, String> settings = new TreeMap<>();
         items.forEach(item -> settings.putAll(item.settings()));
         StringBuilder command = new StringBuilder("mirrorctl config " + mirror);
-        settings.forEach((key, value) -> command.append(" --set ")
-                .append(
-                        Texts.shellWord(value).equals(value)
-                                ? Texts.shellWord(key) + "=" + value
-                                : Texts.shellWord(key + "=" + value)));
+        settings.forEach((key, value) -> command.append(" --set ").append(Commands.word(key + "=" + value)));
         return new ReadinessReport(
                 items.stream().noneMatch(Item::needsAttention), items, settings.isEmpty() ? null : command.toString());
     }

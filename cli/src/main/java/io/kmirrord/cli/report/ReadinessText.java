@@ -4,6 +4,7 @@ package io.kmirrord.cli.report;
 import io.kmirrord.cli.report.ReadinessReport.Item;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ record ReadinessText(String mirror, ReadinessReport report, boolean all) {
         while (!all && explained > 0 && layout(groups, explained).size() > most) {
             explained--;
         }
-        return layout(groups, explained).stream().map(Printable::line).toList();
+        return layout(groups, explained);
     }
 
     private List<String> layout(List<List<Item>> groups, int explained) {
@@ -47,7 +48,7 @@ record ReadinessText(String mirror, ReadinessReport report, boolean all) {
         for (int index = 0; index < groups.size(); index++) {
             Item item = groups.get(index).get(0);
             lines.add("  " + words(groups.get(index)) + (item.status() == Risk.Status.UNKNOWN ? " (unknown): " : ": ")
-                    + item.risk() + affected(item));
+                    + item.risk() + Printable.line(affected(item)));
             if (index < explained && !item.remedy().isEmpty()) {
                 lines.add("    " + Character.toUpperCase(item.remedy().charAt(0))
                         + item.remedy().substring(1) + ".");
@@ -55,26 +56,28 @@ record ReadinessText(String mirror, ReadinessReport report, boolean all) {
                 item.steps().stream()
                         .limit(all ? Long.MAX_VALUE : STEPS)
                         .filter(shown::add)
-                        .forEach(step -> lines.add("      " + place(step.place()) + ": " + step.text()));
+                        .forEach(step -> lines.add("      " + place(step.place()) + ": " + Commands.bare(step.text())));
             }
         }
         lines.add("");
         if (shortened) {
-            lines.add("More steps: mirrorctl check " + mirror + " --all");
+            lines.add("More steps: " + Commands.bare("mirrorctl check " + mirror + " --all"));
         }
         if (report.command() != null) {
             lines.add("After the steps above, apply the settings for "
                     + words(report.items().stream()
                             .filter(item -> !item.settings().isEmpty())
                             .toList()) + ", and check again:");
-            lines.add("  " + report.command());
+            lines.add("  " + Commands.bare(report.command()));
         }
         if (with(Risk.Status.OPEN).stream()
                 .anyMatch(item -> !item.remedy().isEmpty() && !item.item().equals(Precaution.HEALTH.word()))) {
-            lines.add("To accept a risk: mirrorctl config " + mirror + " --set " + Precaution.DISMISSED + "="
-                    + with(Risk.Status.DISMISSED).stream()
-                            .map(item -> item.item() + ",")
-                            .collect(Collectors.joining()) + "ITEM");
+            lines.add("To accept a risk: "
+                    + Commands.bare("mirrorctl config " + mirror + " --set " + Precaution.DISMISSED + "="
+                            + with(Risk.Status.DISMISSED).stream()
+                                    .map(item -> item.item() + ",")
+                                    .collect(Collectors.joining())
+                            + "ITEM"));
         }
         if (!with(Risk.Status.DISMISSED).isEmpty()) {
             lines.add("Dismissed: " + words(with(Risk.Status.DISMISSED)));

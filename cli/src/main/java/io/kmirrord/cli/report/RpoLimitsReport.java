@@ -4,6 +4,7 @@ package io.kmirrord.cli.report;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.view.StateView;
@@ -54,7 +55,7 @@ public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource, Li
                                 one.count(),
                                 one.scope(),
                                 text(one),
-                                one.code().remedy(mirror))))));
+                                one.code().remedy(new CommandTarget(mirror, List.of(), true)))))));
         return new RpoLimitsReport(
                 limits,
                 onSource,
@@ -97,7 +98,7 @@ public record RpoLimitsReport(List<Row> limits, List<SourceFinding> onSource, Li
         enforced.forEach(one -> paragraphs.add("this cluster enforces for mirror " + one.mirror() + " on cluster "
                 + one.destination() + ", " + label(one.maxMs(), one.releaseAfterMs()) + ": " + Texts.some(one.topics())
                 + (one.count() > one.topics().size() ? " (" + one.count() + " in total)" : "") + System.lineSeparator()
-                + "  to end it: fail back if the mirror was failed over; otherwise run `mirrorctl rpo release "
+                + "  to end it: fail back if the mirror was failed over; otherwise run `mirrorctl --cluster DESTINATION rpo release "
                 + one.mirror() + "` on that cluster or, if it is lost, with --force on this one"));
         onSource.forEach(one -> paragraphs.add(one.finding().code() + ": this cluster is the source of mirror "
                 + one.mirror() + ", and " + one.finding().text() + System.lineSeparator() + "  what to do: "

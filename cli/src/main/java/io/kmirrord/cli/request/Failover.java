@@ -10,8 +10,8 @@ import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.failover.ConsistentRun;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
-import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.report.Report;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +73,7 @@ public record Failover(StateChange stop, Optional<ConsistentPlan> consistent) im
                     ExitCode.USAGE,
                     "Invalid value " + loss.get() + " for " + given.name(Field.CONFIRM_LOSS)
                             + ". Accepted: 0 or more. Run `mirrorctl plan failover " + given.mirror()
+                            + Commands.topics(given.list(Field.TOPICS))
                             + " --consistent` for the number.");
         }
         return Optional.of(new ConsistentPlan(
@@ -90,10 +91,6 @@ public record Failover(StateChange stop, Optional<ConsistentPlan> consistent) im
         ChangeMode mode = stop.mode();
         ConsistentRun run = new ConsistentRun(
                 call, state.get(), consistent.get(), mode.timeout(), stop.verb() == DesiredStateVerb.DRILL);
-        try {
-            return mode.dryRun() ? run.preview() : run.carryOut(mode, consent);
-        } catch (CliException e) {
-            throw new MoveTarget(call.mirror(), consistent.get().patterns()).keptIn(e);
-        }
+        return mode.dryRun() ? run.preview() : run.carryOut(mode, consent);
     }
 }

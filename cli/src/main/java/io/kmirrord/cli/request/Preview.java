@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.request;
 
-import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.failover.ConsistentRun;
 import io.kmirrord.cli.operation.failover.MovePreview;
 import io.kmirrord.cli.plan.ConsistentPlan;
 import io.kmirrord.cli.plan.DesiredStateVerb;
-import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.Optional;
@@ -36,13 +34,8 @@ public record Preview(
 
     @Override
     public Report run(Invocation call, LazyState state, Consent consent) {
-        try {
-            return consistent.isPresent()
-                    ? new ConsistentRun(call, state.get(), consistent.get(), MovePreview.SURVEY_TIMEOUT, false)
-                            .preview()
-                    : new MovePreview(call, verb).run(state.get(), topics, accepted);
-        } catch (CliException e) {
-            throw new MoveTarget(call.mirror(), topics).keptIn(e);
-        }
+        return consistent.isPresent()
+                ? new ConsistentRun(call, state.get(), consistent.get(), MovePreview.SURVEY_TIMEOUT, false).preview()
+                : new MovePreview(call, verb).run(state.get(), topics, accepted);
     }
 }

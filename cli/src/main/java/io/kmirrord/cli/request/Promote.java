@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.request;
 
-import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.operation.failover.PromoteRun;
 import io.kmirrord.cli.plan.DesiredStateVerb;
-import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.PromotePlan;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -44,10 +42,6 @@ public record Promote(ChangeMode mode, PromotePlan plan, Set<String> accepted) i
 
     @Override
     public Report run(Invocation call, LazyState state, Consent consent) {
-        try {
-            return new PromoteRun(call, mode).carryOut(state.get(), plan, accepted, consent);
-        } catch (CliException e) {
-            throw new MoveTarget(call.mirror(), plan.patterns()).keptIn(e);
-        }
+        return new PromoteRun(call, mode).carryOut(state.get(), plan, accepted, consent);
     }
 }

@@ -2,7 +2,6 @@
 package io.kmirrord.cli.request;
 
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.ChangeMode;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
@@ -10,7 +9,6 @@ import io.kmirrord.cli.operation.failback.ClusterPair;
 import io.kmirrord.cli.operation.switchover.SwitchoverAbort;
 import io.kmirrord.cli.operation.switchover.SwitchoverRequest;
 import io.kmirrord.cli.operation.switchover.SwitchoverRun;
-import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statetopic.TopicPatterns;
 
@@ -101,8 +99,6 @@ public record Switchover(
             }
             SwitchoverRun run = new SwitchoverRun(call, pair, choices, topics, mode);
             return preview ? run.preview(prepare) : run.carryOut(consent);
-        } catch (CliException e) {
-            throw new MoveTarget(call.mirror(), topics).keptIn(e);
         }
     }
 }

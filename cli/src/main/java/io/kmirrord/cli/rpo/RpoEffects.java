@@ -2,9 +2,11 @@
 package io.kmirrord.cli.rpo;
 
 import io.kmirrord.bridge.rpo.Limit;
+import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,7 +69,9 @@ public final class RpoEffects {
      */
     public static void requireNone(StateView view, String mirror, Collection<String> topics, String action) {
         limited(view, mirror, topics).ifPresent(names -> {
-            throw CliError.RPO_LIMITED.with(action, mirror, names);
+            throw CliError.RPO_LIMITED
+                    .with(action, mirror, names)
+                    .selecting(selection(view, mirror, topics, UnaryOperator.identity()));
         });
     }
 
@@ -81,8 +86,10 @@ public final class RpoEffects {
                                 .filter(topic -> !reopening.containsKey(topic))
                                 .toList())
                 .map(names -> "a source that enforces the RPO limit of " + names
-                        + " rejects writes once that time has passed after the stop, until a failback. Only if the applications stay on the source, run `mirrorctl rpo release "
-                        + mirror + " --force` on that cluster");
+                        + " rejects writes once that time has passed after the stop, until a failback. Only if the applications stay on the source, run `mirrorctl --cluster SOURCE rpo release "
+                        + mirror
+                        + Commands.topics(selection(view, mirror, topics, MirrorSnapshot.of(view, mirror)::sourceName))
+                        + " --force`");
         Optional<String> open = limited(
                         view,
                         mirror,
@@ -90,6 +97,16 @@ public final class RpoEffects {
                 .map(names -> "warning: the source does not stay closed, because the RPO limit of " + names
                         + " has --release-after; block its clients until the failback");
         return Stream.concat(closed.stream(), open.stream()).reduce((one, two) -> one + "; " + two);
+    }
+
+    /** Returns the names that select the limits of these topics; none if the mirror has no other limit. */
+    private static List<String> selection(
+            StateView view, String mirror, Collection<String> topics, UnaryOperator<String> naming) {
+        Set<String> limited = view.rpoLimits(mirror).keySet();
+        return Set.copyOf(topics).containsAll(limited)
+                ? List.of()
+                : Commands.only(
+                        topics.stream().filter(limited::contains).map(naming).toList());
     }
 
     /** Returns the warning for a switchover or failback of topics, if one of them had a limit. */

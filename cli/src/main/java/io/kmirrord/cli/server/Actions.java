@@ -2,6 +2,7 @@
 package io.kmirrord.cli.server;
 
 import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.operation.Consent;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.DefinitionLimits;
@@ -46,6 +47,12 @@ record Actions(Invocation call, Input input) {
             // An invalid setting is an error of the request, not a failed operation.
             Plan unused = current.get().read(view -> edit.plan().decide(view, call.stamp()));
         }
-        return state -> request.run(call, state, GIVEN);
+        return state -> {
+            try {
+                return request.run(call, state, GIVEN);
+            } catch (CliException e) {
+                throw e.selecting(given.list(Field.TOPICS));
+            }
+        };
     }
 }

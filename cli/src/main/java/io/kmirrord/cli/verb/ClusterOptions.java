@@ -147,11 +147,10 @@ public final class ClusterOptions {
 
     /** Returns the failure, with a remedy that names the files and the cluster that are in use. */
     CliException naming(CliException failure, Map<String, String> environment) {
-        String remedy = commandConfig(environment)
-                .map(file -> failure.remedy().replace("--command-config", file.toString()))
-                .orElse(failure.remedy());
-        String adapted = named.map(definition -> definition.adapt(remedy)).orElse(remedy);
-        return adapted.equals(failure.remedy()) ? failure : failure.withRemedy(adapted);
+        CliException withFile = commandConfig(environment)
+                .map(file -> failure.filling(CliException.CONFIG, file.toString()))
+                .orElse(failure);
+        return named.map(definition -> definition.naming(withFile)).orElse(withFile);
     }
 
     /**

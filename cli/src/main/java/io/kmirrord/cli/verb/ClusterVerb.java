@@ -10,6 +10,9 @@ import io.kmirrord.cli.report.ConfigReport;
 import io.kmirrord.cli.report.DiffReport;
 import io.kmirrord.cli.report.HistoryReport;
 import io.kmirrord.cli.report.Report;
+import io.kmirrord.cli.request.Field;
+import io.kmirrord.statemachine.settings.Commands;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -38,7 +41,8 @@ abstract class ClusterVerb implements Callable<Integer> {
         try {
             return run();
         } catch (CliException e) {
-            throw options().naming(e, context().environment());
+            List<String> topics = new CommandArguments(this, Optional.empty(), Optional.empty()).list(Field.TOPICS);
+            throw options().naming(e.selecting(topics), context().environment());
         }
     }
 
@@ -63,9 +67,7 @@ abstract class ClusterVerb implements Callable<Integer> {
 
     /** Returns a text whose suggested commands connect to the named cluster, if there is one. */
     final String addressed(String text) {
-        return options.cluster()
-                .map(name -> new SuggestedCommands(name, spec.qualifiedName(), mirror()).adapt(text))
-                .orElse(text);
+        return options.cluster().map(name -> Commands.on(name, text)).orElse(text);
     }
 
     /** Prints a result; returns its exit code. */

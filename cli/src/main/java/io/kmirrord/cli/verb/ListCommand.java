@@ -2,7 +2,9 @@
 package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.StateTopicErrors;
 import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.request.ListMirrors;
 import java.util.Optional;
@@ -13,13 +15,21 @@ import picocli.CommandLine.Command;
         description = {"Lists mirrors with their lag and partition states."})
 final class ListCommand extends RequestVerb<ListMirrors> {
 
+    private static final String RELEASE =
+            "If this cluster is a source that rejects writes because of an RPO limit, and its mirror was not failed over, run `kmirrord --release-rpo MIRROR --yes /etc/kmirrord/main.properties` as the daemon's user on one of its broker hosts";
+
     ListCommand() {
         super(ListMirrors.SYNTAX);
     }
 
     @Override
     Destination openState() {
-        return openReadable(Optional.empty());
+        try {
+            return openReadable(Optional.empty());
+        } catch (CliException e) {
+            // A source's rejection of a write refers to this command. An unreachable cluster has another problem.
+            throw StateTopicErrors.includes(e) && e.exitCode() == ExitCode.REFUSED ? e.withAdvice(RELEASE) : e;
+        }
     }
 
     @Override

@@ -8,8 +8,8 @@ import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.StateTopicErrors;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.OffsetGapPlan;
-import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.OffsetGaps;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
@@ -23,9 +23,9 @@ import java.util.function.BooleanSupplier;
  */
 record LocalFailoverHint(String mirror, TopicPatterns patterns, OffsetGapPlan gap) {
     String text() {
-        String topics = patterns.isEmpty() ? "" : " --topics " + Texts.shellWord(String.join(",", patterns.texts()));
+        String topics = Commands.topics(patterns.texts());
         return "If the state topic is unavailable or has lost records, run `kmirrord --failover "
-                + Texts.shellWord(mirror) + topics + gap.option()
+                + Commands.word(mirror) + topics + gap.option()
                 + " --yes /etc/kmirrord/main.properties` as the daemon's user on each broker host"
                 + (gap.flag().isPresent() ? "" : ", with --offset-gap if the mirror sets " + OffsetGaps.SETTING);
     }
@@ -35,7 +35,7 @@ record LocalFailoverHint(String mirror, TopicPatterns patterns, OffsetGapPlan ga
         boolean unknownName =
                 failure.error() == CliError.UNKNOWN_MIRROR || failure.error() == CliError.NO_TOPIC_MATCHES;
         return StateTopicErrors.includes(failure) || (unknownName && stateIsSuspect.getAsBoolean())
-                ? failure.withRemedy(failure.remedy() + ". " + text())
+                ? failure.withAdvice(text())
                 : failure;
     }
 

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -37,7 +36,6 @@ record NamedCluster(
     private static final String PROGRESS_TOPIC = "progress.topic";
     private static final List<String> KEYS = List.of(BOOTSTRAP, COMMAND_CONFIG, STATE_TOPIC, PROGRESS_TOPIC);
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_-]{0,99}");
-    private static final Pattern HINT = Pattern.compile("`mirrorctl (?!--cluster )");
 
     /**
      * Reads a cluster from the file. The keys of other clusters are not checked, so that a mistake in one of them cannot
@@ -122,10 +120,10 @@ record NamedCluster(
         return Optional.ofNullable(values.get(key)).filter(value -> !value.isBlank());
     }
 
-    /** Returns a remedy that names this cluster's settings instead of options, and whose commands connect to this cluster. */
-    String adapt(String remedy) {
-        String text = remedy.replace("--bootstrap-server", name + "." + BOOTSTRAP + " in " + file)
-                .replace("--command-config", name + "." + COMMAND_CONFIG + " in " + file);
-        return HINT.matcher(text).replaceAll(Matcher.quoteReplacement("`mirrorctl --cluster " + name + " "));
+    /** Returns a failure that names this cluster's settings instead of options, and whose commands connect to this cluster. */
+    CliException naming(CliException failure) {
+        return failure.filling(CliException.BOOTSTRAP, name + "." + BOOTSTRAP + " in " + file)
+                .filling(CliException.CONFIG, name + "." + COMMAND_CONFIG + " in " + file)
+                .on(name);
     }
 }

@@ -13,6 +13,7 @@ import io.kmirrord.cli.request.Failback;
 import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.cli.request.Parameter;
 import io.kmirrord.cli.request.Start;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.List;
@@ -73,9 +74,9 @@ final class PlanFailbackCommand extends MirrorRequestVerb<Failback> {
         } catch (CliException e) {
             throw stopped.isEmpty()
                     ? e
-                    : e.withRemedy(
+                    : e.withRemedyAfter(
                             "if this cluster took over at the last failover, run the failback on the former source once it is"
-                                    + " up, as in docs/runbooks/failback.md; otherwise " + e.remedy());
+                                    + " up, as in docs/runbooks/failback.md; otherwise ");
         }
         String reported = report.details().get(DaemonRequest.StartPreview.TAKEN_OVER);
         List<String> takenOver = reported == null ? stopped : StartRun.names(reported);
@@ -85,6 +86,7 @@ final class PlanFailbackCommand extends MirrorRequestVerb<Failback> {
                         mirror,
                         takenOver,
                         reported != null,
+                        Commands.topics(start.includes().texts()),
                         run.destination()
                                 .read(view -> TopicNames.of(
                                         MirrorSnapshot.definition(view, mirror).config())));

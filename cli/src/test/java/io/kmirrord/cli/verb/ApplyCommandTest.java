@@ -122,7 +122,7 @@ final class ApplyCommandTest {
         unchanged(apply(exported));
         assertThat(apply(WEST + "    topics: [orders, users, logs-.*]\n    settings: {on.gap: fail}\n")
                         .out())
-                .contains("add topics logs-.*", "mirrorctl start west --topics logs-.*");
+                .contains("add topics logs-.*", "mirrorctl start west --topics 'logs-.*'");
         assertThat(cluster.state.view().topics("west").values())
                 .hasSize(2)
                 .allMatch(topic -> topic.state() == Desired.STOPPED);

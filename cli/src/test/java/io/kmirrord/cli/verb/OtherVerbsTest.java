@@ -221,7 +221,7 @@ final class OtherVerbsTest {
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
                 .contains("1 started topic is now excluded but still mirrored, including orders")
-                .contains("mirrorctl stop west --topics ord.*,tmp");
+                .contains("mirrorctl stop west --topics 'ord.*,tmp'");
         var changed = values(cluster, RecordValue.Mirror.class).get(0);
         assertThat(changed.includes()).containsExactly("orders", "logs-.*");
         assertThat(changed.excludes()).containsExactly("ord.*", "tmp");

@@ -107,6 +107,18 @@ final class RecoverySetsTest {
     }
 
     @Test
+    void theAlternativesKeepTheSelectionAndTheDrill() {
+        respond(false, BLOCKED);
+        assertThat(run("failover west --consistent --topics ord.* --drill --yes")
+                        .err())
+                .contains(
+                        "`mirrorctl plan failover west --topics 'ord.*' --consistent`",
+                        "`mirrorctl failover west --topics 'ord.*' --drill`");
+        assertThat(run("failover west --consistent --exclude users --yes").err())
+                .contains("plain `mirrorctl failover west --topics orders`");
+    }
+
+    @Test
     void theRequestHasTheOptions() {
         respond(false, OLD);
         run("failover west --consistent --exclude orders --confirm-loss 0 --yes");

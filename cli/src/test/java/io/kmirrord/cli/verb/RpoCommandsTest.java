@@ -47,6 +47,19 @@ final class RpoCommandsTest {
         cluster.state.seed(new StateRecord(new RecordKey.RpoLimit("west", "orders"), limit));
     }
 
+    @Test
+    void theAdviceReleasesNoOtherTopicsLimit() {
+        limit(LIMIT);
+        cluster.state.seed(new StateRecord(
+                new RecordKey.RpoLimit("west", "users"),
+                new RpoLimit(Samples.id("users"), Samples.GENERATION, 1, 150_000, 0, true)));
+        assertThat(cluster.run("pause", "west", "--topics", "ord.*").err())
+                .contains("`mirrorctl rpo release west --topics orders`");
+        assertThat(cluster.run("failover", "west", "--topics", "ord.*", "--dry-run")
+                        .out())
+                .contains("`mirrorctl --cluster SOURCE rpo release west --topics orders --force`");
+    }
+
     private JsonNode json(String line) throws IOException {
         return Json.MAPPER.readTree(
                 cluster.run((line + " -o json").split(" ", -1)).out());

@@ -31,6 +31,14 @@ final class RpoReleaseAdviceTest {
     }
 
     @Test
+    void theListOfSuchASourceNamesTheReleaseUnlessItIsUnreachable() {
+        source.failOpening(() -> CliError.STATE_TOPIC_MISSING.with("__mirror_state"));
+        assertThat(source.run("list").err()).contains("`kmirrord --release-rpo MIRROR", "was not failed over");
+        source.failOpening(() -> CliError.UNREACHABLE.with("no broker"));
+        assertThat(source.run("list").err()).contains("no broker").doesNotContain("--release-rpo");
+    }
+
+    @Test
     void aMissingPermissionIsNoReasonToBypassTheStateTopic() {
         source.failOpening(() -> CliError.NOT_AUTHORIZED.with("no READ"));
         assertThat(release()).contains("no READ").doesNotContain("--release-rpo");

@@ -139,7 +139,8 @@ final class StartCommandTest {
         var run = cluster.run("start", "west", "--topics", "invoices");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
         assertThat(run.out())
-                .contains("records cut: 50 (500 bytes, in 4 truncations), salvaged first: mirrorctl salvage list west");
+                .contains(
+                        "records cut: 50 (500 bytes, in 4 truncations), salvaged first: `mirrorctl salvage list west`");
         assertThat(outcomeOf("op-1"))
                 .isEqualTo(Map.of(
                         "records cut",

@@ -143,7 +143,9 @@ final class RpoZeroIT {
         pair.on("east", "rpo set alone --max 5s --yes");
         LinkedSites.await(
                 "the source lists it",
-                () -> pair.sites().run(0, "--cluster west list").contains("`mirrorctl rpo release alone`"));
+                () -> pair.sites()
+                        .run(0, "--cluster west list")
+                        .contains("`mirrorctl --cluster DESTINATION rpo release alone`"));
         DaemonProcess daemon = pair.sites().site("west").daemons().beside(1);
         pair.cut();
         try {

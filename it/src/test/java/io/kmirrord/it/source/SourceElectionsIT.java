@@ -319,7 +319,7 @@ class SourceElectionsIT {
                 .contains("the destination has epoch");
         Console run =
                 Console.at(strict.destination(), "describe", strict.mirror(), "--topics", story.partition.topic());
-        assertThat(run.out()).containsIgnoringWhitespaces(SWITCH + "=true and run mirrorctl recover");
+        assertThat(run.out()).containsIgnoringWhitespaces(SWITCH + "=true and run `mirrorctl recover");
         assertThat(story.bytes()).isEqualTo(copy);
     }
 

@@ -4,32 +4,34 @@ package io.kmirrord.statemachine.assessment;
 /** Conditions that rule out "healthy", most urgent first. The names are in JSON output and in metric labels. */
 public enum FindingCode {
     SOURCE_UNREACHABLE(
-            Health.CRITICAL, "the source does not respond", "to preview a failover, run `mirrorctl plan failover %s`"),
+            Health.CRITICAL,
+            "the source does not respond",
+            "to preview a failover, run `mirrorctl plan failover MIRROR{topics}`"),
     SWITCHOVER_UNFINISHED(
             Health.CRITICAL,
             "the source keeps the topics read-only until the switchover is run again",
-            "run `mirrorctl switchover %s` again, with the same options"),
+            "run `mirrorctl switchover MIRROR{topics}` again, with the same options"),
     RPO_EXCEEDED(
             Health.CRITICAL,
             "the source rejects writes, because it has reached its RPO limit",
-            "restore replication, or fail back if the mirror was failed over. Only if it was not, you can give up the limit: run `mirrorctl rpo release %s` on the destination or, if that cluster is lost, with --force on the source. A source without a working daemon or state topic needs `kmirrord --release-rpo %s` on a broker host"),
+            "restore replication, or fail back if the mirror was failed over. Only if it was not, you can give up the limit: run `mirrorctl {destination} rpo release MIRROR{topics}` on the destination or, if that cluster is lost, with --force on the source. A source without a working daemon or state topic needs `kmirrord --release-rpo MIRROR{source topics}` on a broker host"),
     RPO_RELEASED(
             Health.CRITICAL,
             "the source reopened automatically, so its RPO limit no longer holds",
-            "restore replication, which enforces the limit again. If the mirror was failed over, both clusters accept writes: run `mirrorctl failback %s`"),
+            "restore replication, which enforces the limit again. If the mirror was failed over, both clusters accept writes: run `mirrorctl {destination} failback MIRROR{topics}`"),
     RPO_ORPHANED(
             Health.CRITICAL,
             "the source enforces an RPO limit that no destination confirms",
-            "`mirrorctl list` on the source names the limit's destination. If that was rebuilt or is lost, and was not failed over, run `mirrorctl rpo release %s --force` on the source"),
-    PARTITION_FAILED(Health.CRITICAL, "replication has failed", "run `mirrorctl describe %s --failed`"),
+            "`mirrorctl {source} list` names the limit's destination. If that was rebuilt or is lost, and was not failed over, run `mirrorctl {source} rpo release MIRROR{source topics} --force`"),
+    PARTITION_FAILED(Health.CRITICAL, "replication has failed", "run `mirrorctl describe MIRROR --failed`"),
     TOPIC_MISSING(
             Health.CRITICAL,
             "the destination lacks the topic, or some of its partitions",
-            "follow the advice of `mirrorctl describe %s` for each topic, or exclude it"),
+            "follow the advice of `mirrorctl describe MIRROR` for each topic, or exclude it"),
     REPLICA_DIFFERS(
             Health.CRITICAL,
             "the last verification found a replica, on either cluster, that differs from the source's leader",
-            "run `mirrorctl verify %s`"),
+            "run `mirrorctl verify MIRROR{topics}`"),
     DISK_LOW(
             Health.CRITICAL,
             "a log directory has reached disk.floor.bytes, which stops replication into it",
@@ -45,15 +47,15 @@ public enum FindingCode {
     RPO_AT_RISK(
             Health.WARNING,
             "the source has used half of its RPO limit",
-            "restore replication before the source rejects writes; run `mirrorctl describe %s` on the destination"),
+            "restore replication before the source rejects writes; run `mirrorctl {destination} describe MIRROR` on the destination"),
     RPO_NOT_IN_FORCE(
             Health.WARNING,
             "the RPO limit is not in force, so it does not bound the loss",
-            "run `mirrorctl rpo set %s` again, or `mirrorctl rpo release %s`, for these topics"),
+            "run `mirrorctl {destination} rpo set MIRROR{topics}` again, or `mirrorctl {destination} rpo release MIRROR{topics}`, for these topics"),
     UNVERIFIED(
             Health.WARNING,
             "keys may have other values than on the source until a verification rules that out",
-            "run `mirrorctl verify %s`; the daemons do so automatically once replication has caught up"),
+            "run `mirrorctl verify MIRROR{topics}`; the daemons do so automatically once replication has caught up"),
     DAEMON_DOWN(
             Health.WARNING,
             "a running broker has no working daemon",
@@ -61,16 +63,19 @@ public enum FindingCode {
     NOT_IN_DESIRED_STATE(
             Health.WARNING,
             "a partition has not reached its desired state, or has no leader or daemon",
-            "run `mirrorctl describe %s` for the reason"),
+            "run `mirrorctl describe MIRROR` for the reason"),
     DRILL_RUNNING(
             Health.WARNING,
             "the topic is open for a drill, and may have test records",
-            "when the drill is over, run `mirrorctl end-drill %s`"),
+            "when the drill is over, run `mirrorctl end-drill MIRROR{topics}`"),
     PAUSED(
             Health.WARNING,
             "replication was paused, so recent records may be missing",
-            "to continue replication, run `mirrorctl resume %s`"),
-    LAGGING(Health.WARNING, "replication has not caught up with the source", "run `mirrorctl lag %s` for the trend"),
+            "to continue replication, run `mirrorctl resume MIRROR{topics}`"),
+    LAGGING(
+            Health.WARNING,
+            "replication has not caught up with the source",
+            "run `mirrorctl lag MIRROR` for the trend"),
     YIELDING(
             Health.WARNING,
             "replication is slowed down by yielding to producers on the destination",
@@ -79,11 +84,11 @@ public enum FindingCode {
     NO_RECOVERY_POINT(
             Health.WARNING,
             "no consistent recovery point has been found",
-            "run `mirrorctl plan failover %s --consistent` for the current reason and its remedies"),
+            "run `mirrorctl plan failover MIRROR{topics} --consistent` for the current reason and its remedies"),
     OLD_RECOVERY_POINT(
             Health.WARNING,
             "the newest consistent recovery point is old, or will soon be lost",
-            "run `mirrorctl plan failover %s --consistent` for the affected topics and the loss"),
+            "run `mirrorctl plan failover MIRROR{topics} --consistent` for the affected topics and the loss"),
     WRITTEN_AT_SOURCE(
             Health.WARNING,
             "the source has later records, which a failback counts and salvages",
@@ -91,15 +96,15 @@ public enum FindingCode {
     DISCOVERY_STALE(
             Health.WARNING,
             "new topics and partitions of the source may not have been started",
-            "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),
+            "run `mirrorctl sync MIRROR`, and read the coordinator's log if it fails"),
     SYNC_STALE(
             Health.WARNING,
             "recent changes of group offsets, configs or ACLs may not have been synced",
-            "run `mirrorctl sync %s`, and read the coordinator's log if it fails"),
+            "run `mirrorctl sync MIRROR`, and read the coordinator's log if it fails"),
     NOT_SYNCED(
             Health.WARNING,
             "a daemon reports a reason that this release does not know",
-            "follow the advice of `mirrorctl describe %s --all` for each item"),
+            "follow the advice of `mirrorctl describe MIRROR --all` for each item"),
     LAG_UNKNOWN(
             Health.UNKNOWN,
             "the source has not confirmed its end offset recently",
@@ -135,6 +140,15 @@ public enum FindingCode {
 
     /** Returns what the operator of a mirror should do, as a clause. */
     public String remedy(String mirror) {
-        return remedy.replace("%s", mirror);
+        return remedy(CommandTarget.of(mirror));
+    }
+
+    /** Returns the same for some of its topics, or for its source. */
+    public String remedy(CommandTarget target) {
+        return target.fill(remedy);
+    }
+
+    String template() {
+        return remedy;
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statemachine.assessment;
 
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.Skipped;
@@ -48,6 +49,7 @@ public final class MirrorReports {
     public static Map<String, RecordValue.SyncReport> of(
             StateView view, String mirror, Map<String, RpoPolicy.Rule> rpo) {
         Map<String, RecordValue.SyncReport> reports = new TreeMap<>(view.newestSyncReports(mirror));
+        reports.computeIfPresent(RpoEvidence.ORPHANED, (subject, report) -> aboutSource(report));
         add(
                 reports,
                 UnfinishedSwitchover.SUBJECT,
@@ -63,6 +65,14 @@ public final class MirrorReports {
                         .toList());
         RpoEvidence.items(view, mirror, rpo).forEach((subject, items) -> add(reports, subject, items));
         return reports;
+    }
+
+    /** The commands that daemons of 0.4.0 store for an orphaned limit do not name their cluster. */
+    private static RecordValue.SyncReport aboutSource(RecordValue.SyncReport report) {
+        List<Skipped> items = report.skipped().stream()
+                .map(one -> new Skipped(one.kind(), one.name(), one.reason(), Commands.on("SOURCE", one.text())))
+                .toList();
+        return new RecordValue.SyncReport(items, report.counts(), report.atMs());
     }
 
     private static void add(Map<String, RecordValue.SyncReport> reports, String subject, List<Skipped> items) {
@@ -105,7 +115,7 @@ public final class MirrorReports {
     }
 
     /** Returns what to do about a finding of a mirror, as a clause. An unfinished switchover and an orphaned limit have their own command lines. */
-    public static String remedy(Finding finding, Evidence evidence, String mirror) {
+    public static String remedy(Finding finding, Evidence evidence, CommandTarget target) {
         String subject =
                 finding.code() == FindingCode.RPO_ORPHANED ? RpoEvidence.ORPHANED : UnfinishedSwitchover.SUBJECT;
         String recorded = Stream.ofNullable(evidence.reports().get(subject))
@@ -114,6 +124,8 @@ public final class MirrorReports {
                 .map(Skipped::text)
                 .distinct()
                 .collect(Collectors.joining("; "));
-        return recorded.isEmpty() ? Reasons.of(finding.code(), finding.reason()).remedyFor(mirror) : recorded;
+        return recorded.isEmpty()
+                ? target.fill(Reasons.of(finding.code(), finding.reason()).remedy())
+                : recorded;
     }
 }

@@ -24,12 +24,12 @@ public final class Reasons {
      * One row of the catalogue. Immutable.
      *
      * @param meaning a clause without names or figures
-     * @param remedy a clause in which MIRROR stands for the mirror's name. It is for a standby, and can discard an active cluster's writes
+     * @param remedy a clause with the placeholders of {@link CommandTarget}. It is for a standby, and can discard an active cluster's writes
      */
     public record Row(MoveRule rule, String meaning, String remedy) {
         /** Returns the remedy with the name of a mirror. */
         public String remedyFor(String mirror) {
-            return remedy.replace("MIRROR", mirror);
+            return CommandTarget.of(mirror).fill(remedy);
         }
     }
 
@@ -44,7 +44,7 @@ public final class Reasons {
                 NO_SUCH_TOPIC.contains(reason) ? ofDiscovery(reason, MoveRule.SURROUNDINGS) : ofSync(reason);
             default -> Optional.empty();
         };
-        return specific.orElseGet(() -> new Row(MoveTable.of(code), code.meaning(), code.remedy("MIRROR")));
+        return specific.orElseGet(() -> new Row(MoveTable.of(code), code.meaning(), code.template()));
     }
 
     /** Returns the finding that reports a topic which discovery skips for a stored reason. */

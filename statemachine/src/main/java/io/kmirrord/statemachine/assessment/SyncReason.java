@@ -28,7 +28,7 @@ public enum SyncReason {
     RECORDS_REMOVED(
             MoveRule.DAMAGED,
             "a topic config on the destination may have deleted or compacted records that the source has",
-            "repair the config, then run `mirrorctl verify MIRROR`"),
+            "repair the config, then run `mirrorctl verify MIRROR --topics TOPIC`"),
     OLDER_ON_SOURCE(
             "the source has records below the destination's log start offset",
             "no action is needed unless the topic also has BEGINNING_LOST"),

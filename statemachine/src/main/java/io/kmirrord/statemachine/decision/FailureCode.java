@@ -7,8 +7,8 @@ public enum FailureCode {
     SETTINGS_UNUSABLE(
             true,
             "the daemon cannot use the mirror's settings",
-            "correct the settings with mirrorctl config, or upgrade the daemons to a release that supports"
-                    + " them; mirrorctl stop works without either"),
+            "correct the settings with `mirrorctl config MIRROR`, or upgrade the daemons to a release that supports"
+                    + " them; `mirrorctl stop` works without either"),
     /** A host has no usable profile of the mirror's source. */
     SOURCE_PROFILE_UNUSABLE(
             true,
@@ -39,7 +39,7 @@ public enum FailureCode {
             true,
             "the source rejected a request",
             "look up the error from the message in the source brokers' logs, correct its cause, then run"
-                    + " mirrorctl recover"),
+                    + " `mirrorctl recover MIRROR --topics TOPIC`"),
     /** Nothing of that cluster was taken. */
     SOURCE_OTHER_CLUSTER(
             true,
@@ -63,7 +63,7 @@ public enum FailureCode {
             false,
             "the source truncated or replaced records that the destination has",
             "the source lost records in an unclean leader election or a restore: stop the topic to keep them on the"
-                    + " destination, or set mirror.support.unclean.leader.election=true and run mirrorctl recover to"
+                    + " destination, or set mirror.support.unclean.leader.election=true and run `mirrorctl recover MIRROR --topics TOPIC` to"
                     + " salvage and truncate them"),
     SOURCE_LOST_DATA(
             false,
@@ -109,7 +109,7 @@ public enum FailureCode {
     REWIND_REJECTED(
             false,
             "the partition cannot be truncated to the recovery point",
-            "the consistent failover cannot complete: run mirrorctl failover without --consistent to open the partitions as they are"),
+            "the consistent failover cannot complete: run `mirrorctl failover MIRROR --topics TOPIC` without --consistent to open the partitions as they are"),
     REPLICAS_LAG(
             true,
             "a step waits for replicas that are absent or lagging",
@@ -128,34 +128,34 @@ public enum FailureCode {
     EPOCH_LIMIT(
             false,
             "the topic has exhausted its leader epochs",
-            "the topic has exhausted its leader epochs: stop it, move its clients to a new topic on the"
+            "the topic has exhausted its leader epochs: stop it with `mirrorctl stop MIRROR --topics TOPIC`, move its clients to a new topic on the"
                     + " source, and mirror that topic"),
     STATE_ROLLED_BACK(
             false,
             "the state topic is older than the fence in the metadata log",
-            "the fence in the metadata log is newer than the state topic: if the partition is open, run mirrorctl"
-                    + " failover to record that; otherwise restore the state topic with mirrorctl state import"),
+            "the fence in the metadata log is newer than the state topic: if the partition is open, run"
+                    + " `mirrorctl failover MIRROR --topics TOPIC` to record that; otherwise restore the state topic with `mirrorctl state import`"),
     FENCE_REFUSED(
             false,
             "the controller rejected a change of the fence",
-            "correct the cause that the storage bridge gives in the message, then run mirrorctl recover"),
+            "correct the cause that the storage bridge gives in the message, then run `mirrorctl recover MIRROR --topics TOPIC`"),
     /** The fence says STOPPED for this generation: another daemon ended what this one is ending. */
     ALREADY_OPEN(
             false,
             "the partition is already writable",
-            "the partition is writable; to record that, run mirrorctl recover if the desired state is STOPPED, and"
-                    + " otherwise mirrorctl failover"),
+            "the partition is writable; to record that, run `mirrorctl recover MIRROR --topics TOPIC` if the desired state is STOPPED, and"
+                    + " otherwise `mirrorctl failover MIRROR --topics TOPIC`"),
     /** The fence belongs to a later generation, begun while this partition had no leader. */
     GENERATION_OVERTAKEN(
             false,
             "the fence belongs to a later start of the topic",
             "no action is needed if the topic was started again; otherwise restore the state topic with"
-                    + " mirrorctl state import"),
+                    + " `mirrorctl state import`"),
     /** Also by a bridge of another release, until the broker was upgraded. */
     BRIDGE_REFUSED(
             true,
             "the storage bridge rejected a request",
-            "correct the cause that the storage bridge gives in the message, then run mirrorctl recover"),
+            "correct the cause that the storage bridge gives in the message, then run `mirrorctl recover MIRROR --topics TOPIC`"),
     BRIDGE_UNAVAILABLE(
             true,
             "the storage bridge or the controller does not respond",
@@ -190,13 +190,13 @@ public enum FailureCode {
     GAP(
             false,
             "the source deleted records before they were replicated",
-            "set on.gap=continue and run mirrorctl recover to resume replication after the gap"),
+            "set on.gap=continue and run `mirrorctl recover MIRROR --topics TOPIC` to resume replication after the gap"),
     /** The source removed tombstones before they were copied. */
     LONG_PAUSE(
             false,
             "the destination may keep keys that were deleted on the source",
             "while the source is available, start the topic again with --overwrite-local to replicate it"
-                    + " from scratch; or set on.long.pause=ignore and run mirrorctl recover to keep keys that were"
+                    + " from scratch; or set on.long.pause=ignore and run `mirrorctl recover MIRROR --topics TOPIC` to keep keys that were"
                     + " deleted on the source"),
     /** A node is too old for a tiered topic, or the extent of its uploads is not known yet. */
     TIERED_STORAGE(
@@ -240,5 +240,10 @@ public enum FailureCode {
     /** Returns what an operator does about it, a phrase without a full stop. */
     public String remedy() {
         return remedy;
+    }
+
+    /** Returns the same with the name of a mirror. */
+    public String remedy(String mirror) {
+        return remedy.replace("MIRROR", mirror);
     }
 }

@@ -128,7 +128,15 @@ public final class ClusterPair implements AutoCloseable {
                 divergence.below(of(returned).look(lookup -> lookup.uploadedEnds(divergence.truncated())));
         TruncationForecast forecast = of(returned).look(lookup -> divergence.forecast(returned, lookup::obstacles));
         return new FailbackPlan(
-                call.mirror(), direction, reverse, divergence, older(direction), uploaded, forecast, liveGroups);
+                call.mirror(),
+                patterns,
+                direction,
+                reverse,
+                divergence,
+                older(direction),
+                uploaded,
+                forecast,
+                liveGroups);
     }
 
     /**

@@ -12,6 +12,7 @@ import io.kmirrord.cli.operation.Snapshot;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.ClusterReport;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.assessment.Move;
@@ -41,12 +42,13 @@ public record FailbackRun(
         consent.require(call, VERB, plan.steps());
         PairedCluster cluster = pair.of(plan.direction().returned());
 
-        return cluster.change(returned -> reverse(cluster, returned, plan, findings));
+        return new ClusterReport(
+                cluster.name(), cluster.change(returned -> reverse(cluster, returned, plan, findings)));
     }
 
     private Report reverse(PairedCluster cluster, Destination returned, FailbackPlan plan, List<MoveFinding> findings) {
 
-        Reversal reversal = new Reversal(call, VERB, change, returned, plan.reverse());
+        Reversal reversal = new Reversal(call.notingOn(cluster.name()), VERB, change, returned, plan.reverse());
         Optional<Report> failed = plan.reverse()
                 .create()
                 .flatMap(create -> reversal.check(plan.direction().topics()));

@@ -15,6 +15,7 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.RpoPolicy;
@@ -50,7 +51,8 @@ public record RpoReversal(Invocation call, ClusterPair pair, Direction direction
                 unchecked.forEach(wanted::remove);
                 notes.add("warning: the policy's RPO limit of 0 is not set for " + Texts.some(unchecked)
                         + ", which did not have it; if their producers use no transactions, run `mirrorctl --cluster "
-                        + direction.returned().name() + " rpo set " + reverse + "`");
+                        + direction.returned().name() + " rpo set " + reverse
+                        + Commands.topics(Commands.only(unchecked)) + "`");
             }
             if (!wanted.isEmpty()) {
                 prepare(source, destination, wanted);

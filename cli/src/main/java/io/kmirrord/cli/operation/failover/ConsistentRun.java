@@ -24,6 +24,7 @@ import io.kmirrord.cli.plan.DesiredStateVerb;
 import io.kmirrord.cli.plan.DrillMarks;
 import io.kmirrord.cli.plan.MoveTarget;
 import io.kmirrord.cli.plan.OffsetGapPlan;
+import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Plan;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.cli.plan.StateQuota;
@@ -37,6 +38,7 @@ import io.kmirrord.cli.report.RecoverySetsReport;
 import io.kmirrord.statemachine.assessment.Assessment;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.Move;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
@@ -187,7 +189,7 @@ public record ConsistentRun(
                         Requests.Cleanup.OUTCOME,
                         "nothing was changed",
                         (key, response) -> response)
-                .orElseThrow(() -> CliError.NO_PREVIEW.with(mirror(), silence()));
+                .orElseThrow(() -> error(CliError.NO_PREVIEW, mirror(), silence()));
         if (has(outcome, ConsistentFailover.UNFINISHED)) {
             throw unfinished(outcome);
         }
@@ -196,7 +198,7 @@ public record ConsistentRun(
         }
         Optional<RecoveryPoint> point = point(outcome);
         if (point.isEmpty() && !selection.running().isEmpty()) {
-            throw CliError.NO_PREVIEW.with(mirror(), "the coordinator's response has no readable recovery point");
+            throw error(CliError.NO_PREVIEW, mirror(), "the coordinator's response has no readable recovery point");
         }
         RecoverySets sets = sets(outcome);
         MoveCheck check = check();
@@ -262,7 +264,7 @@ public record ConsistentRun(
     private ChangeReport review(ChangeReport report, Outcome outcome, Opening opening) {
         String remedy =
                 "keep exactly-once applications stopped until you have rebuilt their state; run `mirrorctl failover "
-                        + target().arguments() + "` to open any remaining topics";
+                        + target().arguments() + stopOptions() + "` to open any remaining topics";
         List<PartitionResult> results = destination.readToEnd(view -> report.partitions().stream()
                 .map(result -> {
                     if (!outcome.done()) {
@@ -315,17 +317,19 @@ public record ConsistentRun(
     }
 
     private CliException unfinished(Outcome outcome) {
-        return CliError.FAILOVER_UNFINISHED.with(mirror(), "continues in the background", outcome.message());
+        return error(CliError.FAILOVER_UNFINISHED, mirror(), "continues in the background", outcome.message());
     }
 
     private CliException unanswered(long expiresMs) {
         List<String> started = destination.read(plan::unfinished);
         return started.isEmpty()
-                ? CliError.FAILOVER_UNFINISHED.with(
+                ? error(
+                        CliError.FAILOVER_UNFINISHED,
                         mirror(),
                         "may still start or be running",
                         silence() + "; the request is valid until " + Durations.utc(expiresMs))
-                : CliError.FAILOVER_UNFINISHED.with(
+                : error(
+                        CliError.FAILOVER_UNFINISHED,
                         mirror(),
                         "continues in the background",
                         "it has started for " + Texts.some(started) + ", but " + silence());
@@ -368,8 +372,7 @@ public record ConsistentRun(
         String purpose = sets.blocked().isEmpty()
                 ? "to accept the recovery point"
                 : "to fail over the other topics consistently";
-        CliException rejected = CliError.NO_RECOVERY_POINT
-                .with(mirror(), except, detail)
+        CliException rejected = error(CliError.NO_RECOVERY_POINT, mirror(), except, detail)
                 .with(new CliException.Recovery(cause, sets, call.daemonsNowMs(destination)));
         return command.map(line -> rejected.withRemedy(purpose + ", run `" + line + "`. " + plain()))
                 .orElse(rejected);
@@ -390,13 +393,30 @@ public record ConsistentRun(
         return code.equals(outcome.details().get("code"));
     }
 
+    private CliException error(CliError error, Object... values) {
+        return error.with(values)
+                .selecting(target().patterns().texts())
+                .filling(CliException.STOP_OPTIONS, stopOptions());
+    }
+
+    /** Other commands have no --exclude, so they get the remaining topics by name. */
     private MoveTarget target() {
-        return new MoveTarget(mirror(), plan.patterns());
+        if (plan.excludes().isEmpty()) {
+            return new MoveTarget(mirror(), plan.patterns());
+        }
+        List<String> topics = destination.read(view -> view.topics(mirror()).keySet().stream()
+                .filter(check().selected())
+                .toList());
+        return new MoveTarget(mirror(), Patterns.parse(Commands.only(topics)));
+    }
+
+    private String stopOptions() {
+        return (drill ? " --drill" : "") + plan.gap().option();
     }
 
     private String plain() {
-        return "A plain `mirrorctl failover " + target().arguments()
-                + plan.gap().option() + "` remains available, but can tear transactions";
+        return "A plain `mirrorctl failover " + target().arguments() + stopOptions()
+                + "` remains available, but can tear transactions";
     }
 
     private static String again() {

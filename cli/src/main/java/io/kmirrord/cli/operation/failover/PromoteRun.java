@@ -23,6 +23,7 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.MoveRule;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.survey.SurveyResult;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.ObstacleLines;
@@ -137,7 +138,7 @@ public final class PromoteRun {
         if (older.isPresent()) {
             throw CliError.LAGGING.withRemedy(
                     "upgrade the daemons, then retry. Or compare both clusters yourself, then run `mirrorctl stop "
-                            + call.mirror() + "`",
+                            + call.mirror() + Commands.TOPICS + "`",
                     call.mirror(),
                     older.get());
         }
@@ -170,7 +171,7 @@ public final class PromoteRun {
                 ? CliError.LAGGING.withRemedy(
                         beforeRetry(check)
                                 + ". To accept the loss of unreplicated records instead, run `mirrorctl failover "
-                                + call.mirror() + "`",
+                                + call.mirror() + Commands.TOPICS + "`",
                         call.mirror(),
                         check.withUncompared(MoveCheck.obstacles(outcome), ObstacleLines.of(outcome)))
                 : CliError.REFUSED_BY_DAEMON.with(VERB, call.mirror(), outcome.message(), "");

@@ -21,6 +21,7 @@ import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.cli.rpo.SourceLimits;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -58,7 +59,7 @@ public final class RpoReleaseRun extends RpoRun {
         try {
             return releaseSelected(patterns, timeout);
         } catch (CliException e) {
-            throw StateTopicErrors.includes(e) ? e.withRemedy(e.remedy() + ". " + alternatives()) : e;
+            throw StateTopicErrors.includes(e) ? e.withAdvice(alternatives()) : e;
         }
     }
 
@@ -68,12 +69,12 @@ public final class RpoReleaseRun extends RpoRun {
     }
 
     private String alternatives() {
-        String topics = selection.isEmpty() ? "" : " --topics " + Texts.shellWord(String.join(",", selection));
+        String topics = Commands.topics(selection);
         return (force
                         ? ""
                         : "If the destination is lost and was not failed over, run the command on the source with --force. ")
                 + "If the source has no working daemon or state topic, and the mirror was not failed over, run `kmirrord --release-rpo "
-                + Texts.shellWord(call.mirror()) + topics
+                + Commands.word(call.mirror()) + topics
                 + " --yes /etc/kmirrord/main.properties` as the daemon's user on one of its broker hosts"
                 + (force || selection.isEmpty() ? "" : ", with the source's topic names");
     }
@@ -109,7 +110,7 @@ public final class RpoReleaseRun extends RpoRun {
                         && selected.stream()
                                 .anyMatch(topic -> topic.topic().equals(name) && topic.state() == Desired.STOPPED)) {
                     throw CliError.RPO_FAILED.withRemedy(
-                            "run `mirrorctl failback " + call.mirror()
+                            "run `mirrorctl failback " + call.mirror() + Commands.TOPICS
                                     + "`, or select other topics. To make the topic writable on both clusters, add --force and run the command on the source",
                             VERB,
                             call.mirror(),
@@ -170,7 +171,9 @@ public final class RpoReleaseRun extends RpoRun {
                     "`mirrorctl --cluster " + cluster
                             + " list` names its destination. If that was rebuilt or is lost, and was not failed over, run `mirrorctl --cluster "
                             + cluster + " rpo release "
-                            + others.values().iterator().next() + " --force`",
+                            + others.values().iterator().next()
+                            + (selection.isEmpty() ? "" : Commands.topics(Commands.only(others.keySet())))
+                            + " --force`",
                     VERB,
                     call.mirror(),
                     effect,
@@ -189,7 +192,7 @@ public final class RpoReleaseRun extends RpoRun {
         // With a wrong cluster or name, "nothing to do" would suggest that the outage is over.
         if (names.isEmpty() || !unmatched.isEmpty()) {
             throw CliError.RPO_FAILED.withRemedy(
-                    "unless it is already released, run the command on the mirror's source, where `mirrorctl list` names the topics that reject writes",
+                    "unless it is already released, run the command on the mirror's source, where `mirrorctl --cluster SOURCE list` names the topics that reject writes",
                     VERB,
                     call.mirror(),
                     effect,

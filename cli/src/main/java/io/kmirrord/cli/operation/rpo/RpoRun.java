@@ -83,7 +83,7 @@ public abstract class RpoRun {
                                                 .map(MirrorSnapshot::mirror)
                                                 .toList())
                                 .withRemedy(
-                                        "--cluster must name the mirror's destination; only `mirrorctl rpo release --force` runs on the source"));
+                                        "--cluster must name the mirror's destination; only `rpo release --force` runs on the source"));
         String peerId = pair.peer().look(TopicLookup::clusterId);
         if (!peerId.equals(facts.definition().sourceClusterId())) {
             throw new FailedException(pair.peer().name() + " is cluster " + peerId + ", but the mirror's source is "

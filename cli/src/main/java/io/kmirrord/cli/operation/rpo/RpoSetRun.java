@@ -423,8 +423,8 @@ public final class RpoSetRun extends RpoRun {
                 .map(rule -> rule.releaseAfterMs() > 0
                         ? "warning: with --release-after, the source does not stay closed after a failover, and a failover states a bound only within "
                                 + (rule.releaseAfterMs() - Limit.LEADERSHIP_MS) / 1_000 + " s of the last confirmation"
-                        : "if the destination is lost, the source rejects writes until you run: mirrorctl --cluster "
-                                + source + " rpo release " + call.mirror() + " --force")
+                        : "if the destination is lost, the source rejects writes until you run `mirrorctl --cluster "
+                                + source + " rpo release " + call.mirror() + " --force`")
                 .distinct()
                 .forEach(notes::add);
         Map<String, Integer> minInSync = here.minInSync(names);

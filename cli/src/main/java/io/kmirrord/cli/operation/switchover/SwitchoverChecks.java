@@ -7,6 +7,7 @@ import io.kmirrord.cli.operation.LiveSource;
 import io.kmirrord.cli.operation.MoveCheck;
 import io.kmirrord.cli.operation.Requests;
 import io.kmirrord.cli.operation.failback.PairedCluster;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -55,17 +56,19 @@ record SwitchoverChecks(Invocation call, PairedCluster destination, boolean conf
                         ObstacleLines.NONE));
     }
 
-    private static Result result(RecordValue.Outcome outcome, long stoppedMs) {
+    /** The texts end up in the report of the other cluster, so their commands must name this one. */
+    private Result result(RecordValue.Outcome outcome, long stoppedMs) {
         return new Result(
                 outcome.done()
                         ? Optional.empty()
                         : Optional.of(
                                 stoppedMs == DaemonRequest.PromotionCheck.BEFORE_STOP
                                         ? MoveCheck.obstacles(outcome)
-                                        : outcome.message()),
+                                        : Commands.on(destination.name(), outcome.message())),
                 outcome.details()
                         .getOrDefault(DaemonRequest.PromotionCheck.NOTES, "")
                         .lines()
+                        .map(note -> Commands.on(destination.name(), note))
                         .toList(),
                 Optional.ofNullable(outcome.details().get(DaemonRequest.SwitchoverCheck.TRANSACTIONAL_IDS)),
                 ObstacleLines.of(outcome));

@@ -8,12 +8,12 @@ import io.kmirrord.cli.operation.failback.ClusterPair;
 import io.kmirrord.cli.operation.failback.PairedCluster;
 import io.kmirrord.cli.plan.Stamp;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  * because a command with other options would switch other topics or move other clients. For one thread; blocks.
  */
 record SwitchoverHistory(Invocation call, PairedCluster source, Stamp stamp, Map<String, String> details) {
-    private static final Pattern PLAIN = Pattern.compile("[\\w.,:=@/-]+");
 
     /**
      * Writes the operation, with a result that stands if the command dies.
@@ -36,8 +35,7 @@ record SwitchoverHistory(Invocation call, PairedCluster source, Stamp stamp, Map
         words.addAll(options);
         Map<String, String> details = new TreeMap<>();
         details.put(
-                UnfinishedSwitchover.COMMAND,
-                words.stream().map(SwitchoverHistory::quoted).collect(Collectors.joining(" ")));
+                UnfinishedSwitchover.COMMAND, words.stream().map(Commands::word).collect(Collectors.joining(" ")));
         if (!clients.isEmpty()) {
             details.put("clients to move", String.join(", ", clients));
         }
@@ -48,10 +46,6 @@ record SwitchoverHistory(Invocation call, PairedCluster source, Stamp stamp, Map
                 history.stamp.operation(call.mirror(), UnfinishedSwitchover.VERB, topics),
                 history.outcome(false, "the command is still running, or was interrupted")));
         return history;
-    }
-
-    private static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Replaces the result. A failure to write it must not hide the result of the switchover. */

@@ -37,10 +37,12 @@ import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.progress.GoalStatus;
 import io.kmirrord.cli.progress.PartitionResult;
 import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.report.ClusterReport;
 import io.kmirrord.cli.report.MoveFinding;
 import io.kmirrord.cli.report.Report;
 import io.kmirrord.statemachine.assessment.Move;
 import io.kmirrord.statemachine.assessment.Quantity;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -102,14 +104,14 @@ public final class SwitchoverRun {
         if (!mirrors.contains(call.mirror())) {
             throw MirrorSnapshot.unknown(call.mirror(), mirrors)
                     .withRemedy(
-                            "--cluster must name the mirror's destination, which is to become the source; `mirrorctl list` shows its mirrors");
+                            "--cluster must name the mirror's destination, which is to become the source; `mirrorctl --cluster NAME list` shows its mirrors");
         }
         try {
             return pair.peer();
         } catch (CliException e) {
             throw e.error() == CliError.UNKNOWN_CLUSTER || e.error() == CliError.NO_PEER
-                    ? e.withRemedy(e.remedy() + ". If the source does not run kmirrord, use `mirrorctl promote "
-                            + call.mirror() + "`")
+                    ? e.withAdvice("If the source does not run kmirrord, use `mirrorctl promote " + call.mirror()
+                            + Commands.TOPICS + "`")
                     : e;
         }
     }
@@ -150,9 +152,9 @@ public final class SwitchoverRun {
             return pair.peer().hasState();
         } catch (CliException e) {
             throw e.error() == CliError.UNREACHABLE
-                    ? e.withRemedy(e.remedy() + ". A switchover needs the source, "
+                    ? e.withAdvice("A switchover needs the source, "
                             + pair.peer().name() + "; if it is lost, run `mirrorctl plan failover " + call.mirror()
-                            + "`")
+                            + Commands.TOPICS + "`")
                     : e;
         }
     }
@@ -200,10 +202,10 @@ public final class SwitchoverRun {
         return whenReady(first, holds, plan -> recorded(plan, holds, clients));
     }
 
-    private ChangeReport recorded(SwitchoverPlan plan, SourceHolds holds, List<String> clients) {
+    private Report recorded(SwitchoverPlan plan, SourceHolds holds, List<String> clients) {
         SwitchoverHistory history = SwitchoverHistory.begin(call, pair, plan, options.words(patterns), clients);
         try {
-            ChangeReport report = switchOver(plan, holds, clients);
+            Report report = switchOver(plan, holds, clients);
             int exitCode = report.exitCode();
             history.end(
                     exitCode == ExitCode.OK,
@@ -217,7 +219,7 @@ public final class SwitchoverRun {
         }
     }
 
-    private ChangeReport switchOver(SwitchoverPlan plan, SourceHolds holds, List<String> clients) {
+    private Report switchOver(SwitchoverPlan plan, SourceHolds holds, List<String> clients) {
         long expiresMs = pair.peer().change(call::daemonsNowMs)
                 + change.timeout().plus(GRACE).toMillis();
         String destination = plan.direction().active().clusterId();
@@ -239,7 +241,8 @@ public final class SwitchoverRun {
         if (details.containsKey(ChangeReport.LEFT_BEHIND)) {
             reversed = reversed.withRemedy("resolve what is listed, then " + AGAIN);
         }
-        return loss == null ? reversed.withLost("unknown") : reversed.withLoss(loss, List.of());
+        reversed = loss == null ? reversed.withLost("unknown") : reversed.withLoss(loss, List.of());
+        return new ClusterReport(pair.peer().name(), reversed);
     }
 
     private ChangeReport summarized(ChangeReport report) {
@@ -275,10 +278,10 @@ public final class SwitchoverRun {
         requests.read(Quorum.ALL, change.timeout());
         checks.requireCoordinator();
         Optional<Report> failed = pair.peer()
-                .change(source -> new Reversal(call, VERB, change, source, plan.reverse())
+                .change(source -> new Reversal(call.notingOn(pair.peer().name()), VERB, change, source, plan.reverse())
                         .check(plan.direction().topics()));
         if (failed.isPresent()) {
-            return failed.get();
+            return new ClusterReport(pair.peer().name(), failed.get());
         }
         requireKeptUp();
         // The check's discovery may have started topics.
@@ -294,8 +297,9 @@ public final class SwitchoverRun {
             String problem = result.problem().get();
             String reason =
                     pair.here().change(destination -> check(destination).withUncompared(problem, result.obstacles()));
-            CliException blocked = CliError.NO_SWITCHOVER.with(call.mirror(), reason);
-            throw blocked.withRemedy(blocked.remedy() + ". To leave a topic behind, select the others with --topics");
+            throw CliError.NO_SWITCHOVER
+                    .with(call.mirror(), reason)
+                    .withAdvice("To leave a topic behind, select the others with --topics");
         }
         report(result);
         findings =
@@ -454,7 +458,8 @@ public final class SwitchoverRun {
                         ? "running clients stay on " + pair.peer().name()
                                 + ": repoint their bootstrap name and restart them"
                         : "these clients of " + pair.peer().name() + " bootstrap again: " + Texts.some(clients));
-        notes.add("to switch back, run: mirrorctl --cluster " + pair.peer().name() + " switchover " + reverse.name());
+        notes.add("to switch back, run `mirrorctl --cluster " + pair.peer().name() + " switchover " + reverse.name()
+                + Commands.topics(patterns.texts()) + "`");
         UnaryOperator<ChangeReport> review = started -> new ChangeReport(
                         VERB,
                         call.mirror(),
@@ -465,7 +470,7 @@ public final class SwitchoverRun {
                         details)
                 .withFindings(findings);
         ChangeReport reversed = incomplete(() -> pair.peer()
-                .change(source -> new Reversal(call, VERB, change, source, reverse)
+                .change(source -> new Reversal(call.notingOn(pair.peer().name()), VERB, change, source, reverse)
                         .start(planned.direction(), 0, false, review)));
         return new RpoReversal(call, pair, planned.direction(), reverse.name(), change.timeout()).after(reversed);
     }
@@ -479,7 +484,7 @@ public final class SwitchoverRun {
         } catch (CliException e) {
             throw e.error() == CliError.LOCAL_RECORDS
                     ? CliError.SWITCHOVER_INCOMPLETE.withRemedy(
-                            "run `mirrorctl plan failback " + call.mirror() + "`",
+                            "run `mirrorctl plan failback " + call.mirror() + Commands.TOPICS + "`",
                             call.mirror(),
                             pair.peer().name() + " has records that "
                                     + pair.here().name() + " lacks")

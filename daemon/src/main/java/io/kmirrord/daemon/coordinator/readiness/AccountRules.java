@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.readiness;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.ExcludedUsers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -77,10 +78,10 @@ record AccountRules(Reads reads) {
         return Stream.of(entity.split(",(?=client-id=)", 2))
                 .map(part -> {
                     String[] typeAndName = part.split("=", 2);
-                    String option = ToolCommands.word("--" + typeAndName[0].replace("client-id", "client"));
+                    String option = Commands.word("--" + typeAndName[0].replace("client-id", "client"));
                     return typeAndName[1].equals("<default>")
                             ? option + "-defaults"
-                            : option + " " + ToolCommands.word(typeAndName[1]);
+                            : option + " " + Commands.word(typeAndName[1]);
                 })
                 .collect(Collectors.joining(" "));
     }

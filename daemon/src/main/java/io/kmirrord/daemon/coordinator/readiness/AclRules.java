@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.settings.AclSettings;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statetopic.AclScope;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ record AclRules(Reads reads) {
             return item(Risk.ACLS_NOT_SYNCED, missing, topics).resolvedBy(steps, changes);
         }
         StringBuilder command = new StringBuilder("mirrorctl config " + reads.calls.mirror());
-        changes.forEach((key, value) -> command.append(" --set ").append(ToolCommands.word(key + "=" + value)));
+        changes.forEach((key, value) -> command.append(" --set ").append(Commands.word(key + "=" + value)));
         steps.add(new Step(Place.DESTINATION, command.toString()));
         return item(Risk.ACLS_MAY_LOCK_OUT, missing, topics).resolvedBy(steps, Map.of());
     }

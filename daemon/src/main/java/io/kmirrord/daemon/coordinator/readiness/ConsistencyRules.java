@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statetopic.OrderAdvice;
@@ -130,7 +131,7 @@ record ConsistencyRules(Reads reads, Set<String> transactional) {
                                 + (acl.pattern().patternType() == PatternType.PREFIXED
                                         ? " --resource-pattern-type prefixed"
                                         : "")
-                                + " --group " + ToolCommands.word(acl.pattern().name())));
+                                + " --group " + Commands.word(acl.pattern().name())));
             }
         }
         return grants;

@@ -3,28 +3,26 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
+import io.kmirrord.statemachine.settings.Commands;
 
 /** Writes commands of Kafka's tools for a POSIX shell. The names in them come from the source, so each is quoted as needed. Pure. */
 final class ToolCommands {
     private ToolCommands() {}
 
     static Step grant(Place place, String principal, String options) {
-        return new Step(place, "kafka-acls.sh --add --allow-principal " + word(principal) + " " + options);
+        return new Step(place, "kafka-acls.sh --add --allow-principal " + Commands.word(principal) + " " + options);
     }
 
     static Step configure(String config, String entity) {
-        return new Step(Place.DESTINATION, "kafka-configs.sh --alter " + entity + " --add-config " + word(config));
+        return new Step(
+                Place.DESTINATION, "kafka-configs.sh --alter " + entity + " --add-config " + Commands.word(config));
     }
 
     /** The shell rejects the command while PASSWORD is unset or empty. The mechanism is one of Kafka's constants. */
     static Step createUser(String user, String mechanism) {
         return new Step(
                 Place.DESTINATION,
-                "kafka-configs.sh --alter --user " + word(user) + " --add-config \"" + mechanism
+                "kafka-configs.sh --alter --user " + Commands.word(user) + " --add-config \"" + mechanism
                         + "=[password=${PASSWORD:?}]\"");
-    }
-
-    static String word(String text) {
-        return text.matches("[A-Za-z0-9._,:=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -157,8 +157,8 @@ final class SurveyedTopics {
                 ? skipped(
                         name,
                         SourceSurvey.NOT_STARTED,
-                        "matches the mirror but was never started; run mirrorctl start " + facts.mirror() + " --topics "
-                                + name + ", or exclude it")
+                        "matches the mirror but was never started; run `mirrorctl start " + facts.mirror()
+                                + " --topics " + name + "`, or exclude it")
                 : skipped(name, ofMirror.reason(), "is not started: " + ofMirror.text());
     }
 

@@ -156,8 +156,8 @@ record DiscoveryPlan(
         return new Refusal(
                 RefusalCode.NOT_STARTED,
                 "topic '" + topic
-                        + "' is new on the source, and does not start while the mirror is paused; run mirrorctl resume "
-                        + mirror + ", or exclude it");
+                        + "' is new on the source, and does not start while the mirror is paused; run `mirrorctl resume "
+                        + mirror + "`, or exclude it");
     }
 
     private static Refusal narrower(SourceTopic topic, DestinationAccess.Topic there) {

@@ -118,8 +118,8 @@ public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Ma
         String topics = calls.mirror() + " --topics " + partition.topic();
         return "starts at offset " + start + " on the destination, but the source has records from offset " + first
                 + " that the destination's retention would keep: the destination lost them. To replicate the"
-                + " topic from scratch while the source is the active cluster: mirrorctl stop " + topics
-                + "; kafka-topics.sh --delete --topic " + partition.topic() + " on the destination; mirrorctl start "
-                + topics;
+                + " topic from scratch while the source is the active cluster: `mirrorctl stop " + topics
+                + "`; kafka-topics.sh --delete --topic " + partition.topic() + " on the destination; `mirrorctl start "
+                + topics + "`";
     }
 }

@@ -200,6 +200,6 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
     private String text(Set<Integer> partitions) {
         return "was stopped on the destination, but the source has newer records in partitions " + partitions
                 + ", which are not replicated. Move the producers that still write to the source, then run"
-                + " mirrorctl plan failback " + calls.mirror();
+                + " `mirrorctl plan failback " + calls.mirror() + "`";
     }
 }

@@ -65,7 +65,8 @@ record DriftNotes(String mirror, String topic) {
                 + (removals.stream().allMatch(one -> one.endedMs() > 0) ? "Run" : "Once RETAINS_LESS has ended, run")
                 + " `mirrorctl verify " + topics
                 + "`, which ends this finding if no record is missing. Otherwise, while the source is"
-                + " reachable and the active cluster, replicate the topic from scratch: mirrorctl stop " + topics
-                + "; kafka-topics.sh --delete --topic " + topic + " on the destination; mirrorctl start " + topics;
+                + " reachable and the active cluster, replicate the topic from scratch: `mirrorctl stop " + topics
+                + "`; kafka-topics.sh --delete --topic " + topic + " on the destination; `mirrorctl start " + topics
+                + "`";
     }
 }
