@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 
 /** Serves AWAIT. It polls the replicas, and holds no lock between two checks. Thread-safe. */
 final class AwaitOp {
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long MIN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long MAX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long DISTRUST_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Replicas replicas;
@@ -26,13 +28,14 @@ final class AwaitOp {
         this.replicas = replicas;
     }
 
-    /** Result of one check: the answer if it is there, else who lags; and whether the high watermark was raised. */
-    private record Check(Response.@Nullable Awaited answer, String missing, boolean raised) {}
+    /** Result of one check: the answer if it is there, the high watermark, and whether that was raised. */
+    private record Check(Response.@Nullable Awaited answer, long highWatermark, boolean raised) {}
 
     Response.Awaited await(Request.Await request) throws BridgeException {
         Replica replica = replicas.find(request.partition());
         replica.checkMirrored();
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs()));
+        long startNanos = System.nanoTime();
+        long deadline = startNanos + TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs()));
         if (request.minHighWatermark() < 0) {
             barrier(replica, request.leaderEpoch(), deadline);
         }
@@ -47,7 +50,10 @@ final class AwaitOp {
                 }
                 return check.answer();
             }
-            pause(deadline, check.missing());
+            pause(
+                    startNanos,
+                    deadline,
+                    () -> missingHighWatermark(replica, check.highWatermark(), request.minHighWatermark()));
         }
     }
 
@@ -61,10 +67,7 @@ final class AwaitOp {
                 boolean raised = replica.maybeIncrementHighWatermark(log);
                 long highWatermark = log.highWatermark();
                 Response.Awaited now = new Response.Awaited(log.logEndOffset(), highWatermark);
-                return highWatermark >= request.minHighWatermark()
-                        ? new Check(now, "", raised)
-                        : new Check(
-                                null, missingHighWatermark(replica, highWatermark, request.minHighWatermark()), raised);
+                return new Check(highWatermark >= request.minHighWatermark() ? now : null, highWatermark, raised);
             } finally {
                 lock.unlock();
             }
@@ -73,7 +76,15 @@ final class AwaitOp {
 
     private static String missingHighWatermark(Replica replica, long highWatermark, long wanted) {
         List<String> behind = new ArrayList<>();
-        for (CutBarrier.Seen follower : replica.followers()) {
+        List<CutBarrier.Seen> followers;
+        Lock lock = replica.readLock();
+        lock.lock();
+        try {
+            followers = replica.followers();
+        } finally {
+            lock.unlock();
+        }
+        for (CutBarrier.Seen follower : followers) {
             if (follower.fetchOffset() < wanted) {
                 behind.add(follower.nodeId() + " at " + follower.fetchOffset()
                         + (follower.inSync() ? "" : " (not in sync)"));
@@ -90,7 +101,8 @@ final class AwaitOp {
      *     ErrorCode#FENCED_LEADER_EPOCH} once out-of-sync replicas have been recorded as untrusted
      */
     void barrier(Replica replica, int leaderEpoch, long deadlineNanos) throws BridgeException {
-        long distrustNanos = System.nanoTime();
+        long startNanos = System.nanoTime();
+        long distrustNanos = startNanos;
         for (Pending pending = pending(replica, leaderEpoch);
                 pending != null;
                 pending = pending(replica, leaderEpoch)) {
@@ -100,7 +112,11 @@ final class AwaitOp {
                 absent.after(replica, leaderEpoch, pending.barrier().validEnd(), replica.outOfSync());
                 distrustNanos = System.nanoTime() + DISTRUST_AGAIN_NANOS;
             }
-            pause(deadlineNanos, replica.name() + ": " + pending.barrier().describe(pending.replicas()));
+            Pending last = pending;
+            pause(
+                    startNanos,
+                    deadlineNanos,
+                    () -> replica.name() + ": " + last.barrier().describe(last.replicas()));
         }
     }
 
@@ -123,14 +139,19 @@ final class AwaitOp {
         }
     }
 
-    private static void pause(long deadlineNanos, String missing) throws BridgeException {
+    /** Returns a tenth of the time waited, within bounds: at a fixed rate, the polls take CPU time from the fetches that they wait for. */
+    static long pollNanos(long waitedNanos) {
+        return Math.max(MIN_POLL_NANOS, Math.min(MAX_POLL_NANOS, waitedNanos / 10));
+    }
+
+    private static void pause(long startNanos, long deadlineNanos, Supplier<String> missing) throws BridgeException {
         if (System.nanoTime() - deadlineNanos >= 0) {
-            throw new BridgeException(ErrorCode.TIMEOUT, "timed out; " + missing);
+            throw new BridgeException(ErrorCode.TIMEOUT, "timed out; " + missing.get());
         }
         if (Thread.interrupted()) {
             Thread.currentThread().interrupt();
-            throw new BridgeException(ErrorCode.TIMEOUT, "the bridge is shutting down; " + missing);
+            throw new BridgeException(ErrorCode.TIMEOUT, "the bridge is shutting down; " + missing.get());
         }
-        LockSupport.parkNanos(POLL_NANOS);
+        LockSupport.parkNanos(pollNanos(System.nanoTime() - startNanos));
     }
 }
