@@ -194,7 +194,8 @@ final class CleanerLimitIT {
             long end = step.getKey();
             append(topic, end - 2, "a", end == 2 ? FIRST : Batches.Producer.NONE);
             append(topic, end - 1, "a", Batches.Producer.NONE);
-            limit(topic, Map.of(0, end - 1));
+            // A topic's first limit lists no partition.
+            limit(topic, end == 2 ? Map.of() : Map.of(0, end - 1));
             for (KafkaNode node : bridges.kafka().brokers()) {
                 BridgeCluster.until(
                         "snapshots at " + step.getValue() + " on " + node,

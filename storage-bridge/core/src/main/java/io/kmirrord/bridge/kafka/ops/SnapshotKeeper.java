@@ -73,6 +73,15 @@ final class SnapshotKeeper implements ImageListener {
         List<String> failures = new ArrayList<>();
         handled.forEach((chunk, limits) -> {
             CleanerLimit earlier = before.get(chunk);
+            TopicImage topic = node.fences().topics().getTopic(chunk.topicId());
+            if (topic != null
+                    && chunk.number() == 0
+                    && (earlier == null || !earlier.ref().equals(limits.ref()))) {
+                // A topic's first limit applies to all partitions without listing any, and does not rise for a whole
+                // window.
+                topic.partitions().keySet().forEach(partition -> update(chunk.topicId(), partition, failures));
+                return;
+            }
             for (int index = 0; index < limits.offsets().size(); index++) {
                 int partition = chunk.firstPartition() + index;
                 if (earlier == null || earlier.of(partition) != limits.of(partition)) {
