@@ -195,9 +195,10 @@ record GroupFacts(
     private static Map<TopicPartition, List<Cut>> cuts(
             StateView view, String mirror, Map<String, Long> generations, Map<String, RecordValue.GroupSync> synced) {
         Map<TopicPartition, List<Cut>> cuts = new HashMap<>();
+        Map<String, Set<String>> followedByTopic = new HashMap<>();
+        synced.forEach((topic, sync) -> followedByTopic.put(topic, new HashSet<>(sync.cutsFollowed())));
         view.salvages().forEach((key, salvage) -> {
-            RecordValue.GroupSync sync = synced.get(salvage.topic());
-            Set<String> followed = sync == null ? Set.of() : new HashSet<>(sync.cutsFollowed());
+            Set<String> followed = followedByTopic.getOrDefault(salvage.topic(), Set.of());
             if (key.mirror().equals(mirror)
                     && generations.getOrDefault(salvage.topic(), -1L) == salvage.generation()
                     && !followed.contains(key.salvageId())) {
