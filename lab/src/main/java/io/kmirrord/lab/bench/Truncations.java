@@ -7,6 +7,7 @@ import io.kmirrord.lab.site.Cleanup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -185,11 +186,10 @@ final class Truncations implements Benchmark {
         /** A truncation scans the log from the last producer snapshot, so each needs new data. Returns the records per partition. */
         private long fill(Side side) {
             run.note("filling " + side.name());
-            return Data.RANDOM.write(
-                            side.cluster().client(),
-                            topic,
-                            shape.partitions(),
-                            shape.partitions() * shape.partitionBytes())
+            // Each request causes replica fetches that visit all partitions. The batches keep their default size.
+            Map<String, Object> client = new HashMap<>(side.cluster().client());
+            client.putAll(Map.of("max.request.size", 8 << 20, "buffer.memory", 64L << 20, "linger.ms", 1_000));
+            return Data.RANDOM.write(client, topic, shape.partitions(), shape.partitions() * shape.partitionBytes())
                     / shape.partitions();
         }
 
