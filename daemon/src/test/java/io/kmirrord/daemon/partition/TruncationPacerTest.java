@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TruncationPacerTest {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -36,7 +38,8 @@ final class TruncationPacerTest {
     private static final ReplicaState TRUNCATED = new ReplicaState(2, 4, NOW_MS, true);
 
     private final FakeBridge bridge = new FakeBridge();
-    private final TruncationPacer pacer = new TruncationPacer(new BridgeEffects(bridge));
+    private final List<Runnable> timers = new CopyOnWriteArrayList<>();
+    private TruncationPacer pacer = new TruncationPacer(new BridgeEffects(bridge), timers::add, Duration.ZERO);
     private volatile IntFunction<ReplicaState> follower = partition -> BUSY;
 
     @BeforeEach
@@ -93,6 +96,69 @@ final class TruncationPacerTest {
         follower = partition -> partition == 2 ? TRUNCATED : BUSY;
         requireSent(5);
         assertThat(truncate(10, 4)).as("removes nothing").isCompleted();
+    }
+
+    @Test
+    void shortTruncationsAreSentInSeriesOfFour() {
+        pacer = new TruncationPacer(new BridgeEffects(bridge), timers::add, Duration.ofDays(1));
+        // No series may find the queue empty.
+        TruncationPacer locked = pacer;
+        synchronized (locked) {
+            truncateMany(40);
+        }
+        requireSent(16);
+
+        follower = partition -> partition > 0 && partition < 16 ? TRUNCATED : BUSY;
+
+        requireSent(28);
+    }
+
+    /** Returns five truncations that were queued together behind four others, and of which only the first two have been sent. */
+    private List<CompletableFuture<Event>> partlySent(boolean stopping) {
+        truncateMany(4).forEach(result -> assertThat(result).succeedsWithin(SOON));
+        List<CompletableFuture<Event>> results =
+                IntStream.range(4, 9).mapToObj(number -> truncate(number, 8)).toList();
+        if (stopping) {
+            IntStream.range(4, 9).forEach(number -> pacer.expedite(partition(number)));
+        }
+        follower = partition -> partition < 2 ? TRUNCATED : BUSY;
+        requireSent(6);
+        assertThat(results).noneMatch(CompletableFuture::isDone);
+        return results;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resultsAreWithheldUntilTheLastTruncationIsSent(boolean stopping) {
+        List<CompletableFuture<Event>> results = partlySent(stopping);
+
+        follower = partition -> partition < 5 ? TRUNCATED : BUSY;
+
+        results.forEach(result -> assertThat(result).succeedsWithin(SOON));
+    }
+
+    @Test
+    void onlyTheTimerOfItsOwnWaveReleasesAResult() {
+        List<CompletableFuture<Event>> results = partlySent(false);
+
+        timers.get(0).run();
+        assertThat(results).noneMatch(CompletableFuture::isDone);
+        timers.get(timers.size() - 1).run();
+
+        assertThat(results.get(1)).succeedsWithin(SOON);
+        assertThat(results.get(2)).isNotDone();
+    }
+
+    @Test
+    void aStopOrTheWithdrawalOfTheRestReleasesAResult() {
+        List<CompletableFuture<Event>> results = partlySent(false);
+
+        pacer.expedite(partition(4));
+        assertThat(results.get(0)).succeedsWithin(SOON);
+        assertThat(results.get(1)).isNotDone();
+
+        IntStream.range(6, 9).forEach(number -> pacer.withdraw(partition(number)));
+        assertThat(results.get(1)).succeedsWithin(SOON);
     }
 
     static Stream<ReplicaState> followersThatAreNotAwaited() {
