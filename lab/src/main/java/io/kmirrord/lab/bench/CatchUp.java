@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 final class CatchUp implements Benchmark {
     static final String NAME = "catch-up";
     private static final String SETTING = "fetch.yields.to.clients=";
+    private static final String LIMIT = "fetch.bytes.per.second=";
     private static final String BEFORE = "p99 before, ms";
     private static final String DURING = "p99 during, ms";
     private static final String RECORDS = "records during";
@@ -40,6 +41,10 @@ final class CatchUp implements Benchmark {
             int longestSeconds) {
         String row(boolean yields) {
             return "`" + SETTING + yields + "`" + (replicas == 1 ? "" : ", " + text);
+        }
+
+        String halfRow() {
+            return "a fixed limit of half the rate, " + text;
         }
     }
 
@@ -92,16 +97,24 @@ final class CatchUp implements Benchmark {
         Trial trial = new Trial(run, shape, testbed, Kmirrord.create(testbed, Network.NEAR), topic, producer);
         for (int round = 0; round <= run.rounds(4) && run.hasTime(); round++) {
             int current = round;
-            for (boolean yields : List.of(false, true)) {
-                run.attempt(shape.row(yields) + ", round " + round, () -> trial.measure(yields, current));
-            }
+            run.attempt(shape.text() + ", round " + round, () -> {
+                double unlimited = trial.measure(shape.row(false), false, 0, current);
+                trial.measure(shape.row(true), true, 0, current);
+                // Shows the latency that any rule must accept for the target rate.
+                trial.measure(shape.halfRow(), false, (long) (unlimited * 1e6 / 2 / shape.replicas()), current);
+            });
         }
     }
 
     private record Trial(Run run, Shape shape, Testbed testbed, Copier mirror, Topic topic, PacedProducer producer) {
 
-        void measure(boolean yields, int round) {
-            testbed.daemons().byNode().values().forEach(daemon -> configure(daemon, yields));
+        /**
+         * Returns the throughput in MB per second.
+         *
+         * @param limit of each daemon, in bytes per second; 0: none
+         */
+        double measure(String row, boolean yields, long limit, int round) {
+            testbed.daemons().byNode().values().forEach(daemon -> configure(daemon, yields, limit));
             testbed.awaitDeletions();
             producer.flushAndTake();
             // Polls like the catch-up does, so that both sides include the cost of polling.
@@ -111,7 +124,6 @@ final class CatchUp implements Benchmark {
             while (during.nanos().count() < run.scaled(shape.leastRecords())) {
                 during = during.plus(catchUp());
             }
-            String row = shape.row(yields);
             run.record(row, BEFORE, round, round > 0, Latency.of(before).most());
             run.record(
                     row,
@@ -120,7 +132,9 @@ final class CatchUp implements Benchmark {
                     round > 0,
                     Latency.of(during.nanos().toArray()).most());
             run.record(row, RECORDS, round, round > 0, (double) during.nanos().count());
-            run.record(row, SPEED, round, round > 0, during.megabytes() / during.seconds());
+            double speed = during.megabytes() / during.seconds();
+            run.record(row, SPEED, round, round > 0, speed);
+            return speed;
         }
 
         private Window catchUp() {
@@ -139,20 +153,24 @@ final class CatchUp implements Benchmark {
         }
 
         /** Replaces the daemon's file and waits until the daemon has logged the new value. */
-        private static void configure(DaemonProcess daemon, boolean yields) {
+        private static void configure(DaemonProcess daemon, boolean yields, long limit) {
             Path file = daemon.logFile().resolveSibling(daemon.name() + ".properties");
             try {
-                Stream<String> others = Files.readAllLines(file).stream().filter(line -> !line.startsWith(SETTING));
+                Stream<String> others = Files.readAllLines(file).stream()
+                        .filter(line -> !line.startsWith(SETTING) && !line.startsWith(LIMIT));
                 Path next = Files.createTempFile(file.getParent(), "next", ".tmp");
                 Files.write(
-                        next, Stream.concat(others, Stream.of(SETTING + yields)).toList());
+                        next,
+                        Stream.concat(others, Stream.of(SETTING + yields, LIMIT + limit))
+                                .toList());
                 Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot change " + file, e);
             }
-            Topics.await("the daemon logs " + SETTING + yields, () -> {
+            String logged = LIMIT + limit + ", " + SETTING + yields;
+            Topics.await("the daemon logs " + logged, () -> {
                 String log = daemon.logTail(50);
-                return log.startsWith(SETTING + yields, log.lastIndexOf(SETTING));
+                return log.startsWith(logged, log.lastIndexOf(LIMIT));
             });
         }
     }

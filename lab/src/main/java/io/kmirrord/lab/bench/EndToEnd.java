@@ -53,7 +53,10 @@ record EndToEnd(List<Network> networks) implements Benchmark {
     private void measure(Run run, Testbed testbed, Network network) {
         Topic topic = testbed.sourceTopics().create("read-" + network.roundTripMs(), PARTITIONS, Testbed.LEADER);
         testbed.delay(network);
-        Kmirrord.create(testbed, network).startAndWait(topic);
+        Kmirrord mirror = Kmirrord.create(testbed, network);
+        // The wait for a round is known, and would hide the cost of the path.
+        mirror.set("fetch.interval.ms=0");
+        mirror.startAndWait(topic);
         try (Reader source = Reader.start(testbed.client(network), topic);
                 Reader destination = Reader.start(testbed.destination().client(), topic);
                 PacedProducer producer =

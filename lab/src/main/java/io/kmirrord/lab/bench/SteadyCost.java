@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Compares the cost of mirroring a steady load with that of producing it directly to the destination, on a machine with spare CPU time.
  *
- * @param quick uses only the JIT compiler's first tier and short turns, and leaves out TLS and MirrorMaker 2
+ * @param quick uses only the JIT compiler's first tier and short turns
  */
 record SteadyCost(boolean quick) implements Benchmark {
     static final String NAME = "steady";
@@ -51,14 +51,13 @@ record SteadyCost(boolean quick) implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(quick ? 15 : 180);
+        return Duration.ofMinutes(quick ? 40 : 180);
     }
 
     @Override
     public void measure(Run run) {
-        List<Network> networks = quick ? List.of(Network.NEAR) : List.of(Network.NEAR, new Network(0, true));
         List<Load> loads = new ArrayList<>();
-        for (Network network : networks) {
+        for (Network network : List.of(Network.NEAR, new Network(0, true))) {
             String suffix = " partitions, " + (network.tls() ? "TLS" : "plaintext") + (quick ? ", JIT tier 1" : "");
             loads.add(new Load("500 bytes, " + run.scaled(300) + suffix, 500, run.scaled(300), network));
             loads.add(new Load("50 KB, 12" + suffix, 50_000, 12, network));
@@ -90,14 +89,12 @@ record SteadyCost(boolean quick) implements Benchmark {
                 run.note("after round " + rounds + ":\n" + ratios(samples()));
             }
             // Its process cannot outlive its topics, and would need another warm-up in each round.
-            if (!quick) {
-                clusters.with(
-                        SteadyContender.MIRROR_MAKER,
-                        load.partitions(),
-                        flow -> compile(SteadyContender.MIRROR_MAKER, flow));
-                for (int round = 1; round <= rounds; round++) {
-                    record(SteadyContender.MIRROR_MAKER, rate, round);
-                }
+            clusters.with(
+                    SteadyContender.MIRROR_MAKER,
+                    load.partitions(),
+                    flow -> compile(SteadyContender.MIRROR_MAKER, flow));
+            for (int round = 1; round <= rounds; round++) {
+                record(SteadyContender.MIRROR_MAKER, rate, round);
             }
             if (!run.results().smoke()) {
                 int offered = rate;
