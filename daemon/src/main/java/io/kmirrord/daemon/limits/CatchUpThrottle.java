@@ -24,6 +24,9 @@ final class CatchUpThrottle {
 
     private static final double FASTEST_GROWTH = 1.25;
     private static final double FASTEST_FALL = 0.5;
+
+    /** Applies from the start of a catch-up until requests first take longer. */
+    private static final double INITIAL_GROWTH = 2;
     /** Weight of the newest second. */
     private static final double NEWEST = 0.4;
 
@@ -39,6 +42,7 @@ final class CatchUpThrottle {
     private double fastest;
     private double limit;
     private int calls;
+    private boolean starting = true;
 
     /**
      * Takes up what happened since the last call; to be called every second.
@@ -68,6 +72,7 @@ final class CatchUpThrottle {
         if (bytes <= 0) {
             // The next copy begins slowly.
             calls = MEASURED_FOR;
+            starting = true;
             limit = least;
         } else if (limit == 0) {
             // Clients came while copies had no limit: what is usual for them is measured first.
@@ -75,7 +80,9 @@ final class CatchUpThrottle {
             calls = 0;
         } else if (!measures()) {
             double change = usualMs * ACCEPTED / latestMs;
-            limit = Math.min(limit, 2 * speed) * Math.max(FASTEST_FALL, Math.min(FASTEST_GROWTH, change));
+            starting &= change >= 1;
+            double growth = starting ? INITIAL_GROWTH : Math.max(FASTEST_FALL, Math.min(FASTEST_GROWTH, change));
+            limit = Math.min(limit, 2 * speed) * growth;
         }
         limit = Math.max(limit, least);
         calls++;

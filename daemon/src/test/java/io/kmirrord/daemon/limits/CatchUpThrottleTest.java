@@ -96,15 +96,28 @@ final class CatchUpThrottleTest {
     }
 
     @Test
-    void aHarmlessCatchUpReachesItsFullSpeedInAboutHalfAMinute() {
+    void aHarmlessCatchUpReachesItsFullSpeedInSevenSeconds() {
         chance = 0;
         harmful = 1_000 * MB;
         possible = 0;
         run(10);
         possible = 300 * MB;
-        assertThat(run(20)).isBetween(19 * MB, 22 * MB);
-        run(11);
+        assertThat(run(7)).isLessThan(possible / 4);
         assertThat(run(1)).isEqualTo(possible);
+    }
+
+    @Test
+    void theFastStartEndsWhenRequestsTakeLonger() {
+        chance = 0;
+        possible = 0;
+        run(10);
+        possible = 1_000 * MB;
+
+        for (int second = 0; second < 10; second++) {
+            assertThat(run(1)).isLessThan(2.5 * harmful);
+        }
+
+        assertThat(run(30)).isBetween(0.7 * harmful, 1.4 * harmful);
     }
 
     @Test

@@ -104,7 +104,8 @@ final class YieldingTest {
     void oldDataOfAQuietSourceYields(double written) {
         model.add(4, OLD_DATA, written);
         model.run(2);
-        assertThat(model.run(3)).isLessThan(10 * MB);
+        assertThat(model.run(1)).isLessThan(10 * MB);
+        assertThat(model.run(10)).isLessThan(35 * MB);
         assertThat(model.run(300)).isBetween(15 * MB, 30 * MB);
     }
 
