@@ -117,6 +117,7 @@ final class RunningDaemon implements AutoCloseable {
                         metrics,
                         observer),
                 shards);
+        pace.stagger(hello.nodeId());
         coordination.sources(engine);
         new ProfileReports(node, topic, writer, profiles, hello.nodeId()).start();
         status.sourceNotes(new SourceNotes(addresses, profiles).start(node, topic));

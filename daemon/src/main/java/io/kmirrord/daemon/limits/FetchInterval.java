@@ -8,10 +8,14 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Times the rounds of one mirror. A round starts at each multiple of the interval on the wall clock, so that all daemons wake the
- * brokers at the same moments. Only the phase depends on that clock: no wait exceeds one interval. Thread-safe; does not block.
+ * Times the rounds of one mirror. The rounds follow the wall clock, with a different phase for each daemon, so that the daemons do not all
+ * load a broker at the same moment. Only the phase depends on that clock: no wait exceeds one interval. Thread-safe; does not block.
  */
 public final class FetchInterval {
+    /** Multiples of the golden ratio spread any number of consecutive node ids evenly. */
+    private static final double PHASE_STEP = 0.618034;
+
+    private final double phase;
     private final LongSupplier wallMs;
     private final BiConsumer<Runnable, Duration> timer;
     private final List<Runnable> waiting = new ArrayList<>();
@@ -19,7 +23,8 @@ public final class FetchInterval {
     private int suspensions;
 
     /** @param timer runs a task after a delay, on any thread but not within the call */
-    public FetchInterval(LongSupplier wallMs, BiConsumer<Runnable, Duration> timer) {
+    public FetchInterval(int nodeId, LongSupplier wallMs, BiConsumer<Runnable, Duration> timer) {
+        phase = (nodeId * PHASE_STEP) % 1;
         this.wallMs = wallMs;
         this.timer = timer;
     }
@@ -59,7 +64,8 @@ public final class FetchInterval {
             return false;
         }
         if (waiting.isEmpty()) {
-            timer.accept(this::startRound, Duration.ofMillis(ms - Math.floorMod(wallMs.getAsLong(), ms)));
+            long elapsedMs = Math.floorMod(wallMs.getAsLong() - (long) (phase * ms), ms);
+            timer.accept(this::startRound, Duration.ofMillis(ms - elapsedMs));
         }
         waiting.add(task);
         return true;

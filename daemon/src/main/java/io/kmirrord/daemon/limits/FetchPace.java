@@ -31,6 +31,7 @@ public final class FetchPace {
     private final Map<String, Mirror> mirrors = new HashMap<>();
     private final Limit all;
     private final Limit clients;
+    private int nodeId;
     private long requested;
     private long catchUpBytes;
     private boolean ticking;
@@ -80,6 +81,11 @@ public final class FetchPace {
     /** Sets the same for copies that are far behind. */
     public synchronized void limitCatchUp(long bytesPerSecond) {
         clients.set(bytesPerSecond, nanos.getAsLong());
+    }
+
+    /** Sets the local broker's id, which selects the phase of the rounds; to be called before {@link #of}. */
+    public synchronized void stagger(int brokerId) {
+        nodeId = brokerId;
     }
 
     /** Returns the part of a mirror; it stays the same for ever. */
@@ -171,7 +177,7 @@ public final class FetchPace {
         private final Queue<Fetch> yielding = new ArrayDeque<>();
 
         private final Limit limit;
-        private final FetchInterval interval = new FetchInterval(System::currentTimeMillis, timer);
+        private final FetchInterval interval = new FetchInterval(nodeId, System::currentTimeMillis, timer);
         /** The time in which only the limit for clients has held fetches back, up to {@link #countedNanos}. */
         private long yieldedNanos;
 

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -44,6 +45,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class Engine implements StateTopic.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
+
+    /** A status must not wait for a frozen broker. An older high watermark only overstates the lag. */
+    private static final long REFRESH_WAIT_MS = 100;
+
     private static final Duration CHECK_AGAIN = Duration.ofMillis(500);
     /** The interval between checks of the source profile files. */
     private static final Duration PROFILES = Duration.ofSeconds(3);
@@ -407,7 +412,10 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
 
     /** Returns the status of all actors. Thread-safe. */
     public CompletableFuture<List<ActorStatus>> statuses() {
-        return statusesOf(topicId -> true);
+        return CompletableFuture.allOf(
+                        shards.stream().map(EngineShard::refreshHighWatermarks).toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, REFRESH_WAIT_MS, TimeUnit.MILLISECONDS)
+                .thenCompose(refreshed -> statusesOf(topicId -> true));
     }
 
     /** Returns the status of the actors for some topics. Thread-safe. */

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Owns the actors of its partitions. Its state is confined to its queue; methods post and are thread-safe. */
 final class EngineShard implements AutoCloseable {
-    private static final Duration HIGH_WATERMARKS = Duration.ofMillis(100);
+
     private static final Duration LOG_STARTS = Duration.ofSeconds(5);
-    private static final Duration SOURCE = Duration.ofSeconds(1);
+    private static final Duration POLL = Duration.ofSeconds(1);
 
     private final EventQueue queue;
     private final EngineParts parts;
@@ -47,9 +47,8 @@ final class EngineShard implements AutoCloseable {
         this.queue = queue;
         this.parts = parts;
         this.effects = effects;
-        queue.repeat(() -> copies.values().forEach(MirrorCopies::pollHighWatermarks), HIGH_WATERMARKS);
         queue.repeat(this::followLogStarts, LOG_STARTS);
-        queue.repeat(() -> copies.values().forEach(MirrorCopies::followSource), SOURCE);
+        queue.repeat(() -> copies.values().forEach(MirrorCopies::poll), POLL);
     }
 
     private void followLogStarts() {
@@ -170,6 +169,17 @@ final class EngineShard implements AutoCloseable {
                 shared.blocked(topics);
             }
         });
+    }
+
+    /** Requests the current high watermarks. The future never fails, and never completes when the queue is closed. */
+    CompletableFuture<Void> refreshHighWatermarks() {
+        CompletableFuture<Void> refreshed = new CompletableFuture<>();
+        queue.post(() -> queue.then(
+                CompletableFuture.allOf(copies.values().stream()
+                        .map(MirrorCopies::refreshHighWatermarks)
+                        .toArray(CompletableFuture<?>[]::new)),
+                (done, problem) -> refreshed.complete(null)));
+        return refreshed;
     }
 
     /** Returns the status of this shard's actors for some topics; never completes when the queue is closed. */

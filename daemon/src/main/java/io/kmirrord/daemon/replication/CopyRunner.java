@@ -235,8 +235,8 @@ public final class CopyRunner {
             if (lastProgress == null || progress.sourceHighWatermark() >= 0) {
                 lastProgress = progress;
             }
-            if (!progress.isSettled()) {
-                copies.unsettled(this);
+            if (progress.wantsHighWatermark()) {
+                copies.wantsHighWatermark(this, progress);
             }
             if (answered) {
                 reportAnswer(progress);

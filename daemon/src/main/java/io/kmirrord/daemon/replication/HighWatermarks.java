@@ -5,55 +5,113 @@ import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.shard.EventQueue;
-import java.util.Collection;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * Requests the high watermarks that no append response will bring, in one request for all waiting partitions. One
+ * Requests the high watermarks that no append response will bring, in one request for all waiting partitions. A request costs the
+ * broker about as much as an append, so only those that something waits for are requested without a call of {@link #poll}. One
  * request at a time. Confined to the shard's queue.
  */
 final class HighWatermarks {
     private static final int MAX_PARTITIONS = 500;
+    private static final Duration SOON = Duration.ofMillis(100);
 
     private final EventQueue queue;
     private final BridgeClient bridge;
-    private boolean asking;
+    private final LimitedTopics limited;
+    private final CpuShare share = new CpuShare();
 
-    HighWatermarks(EventQueue queue, BridgeClient bridge) {
+    /** In the order of their turns. */
+    private final Set<CopyRunner> waiting = new LinkedHashSet<>();
+
+    private CompletableFuture<Void> reported = CompletableFuture.completedFuture(null);
+    private boolean scheduled;
+
+    HighWatermarks(EventQueue queue, BridgeClient bridge, LimitedTopics limited) {
         this.queue = queue;
         this.bridge = bridge;
+        this.limited = limited;
     }
 
     private record Requested(CopyRunner runner, long attempt) {}
 
-    /** Asks for those of the first runners that wait. Returns them: the others have their turn before them next time. */
-    List<CopyRunner> poll(Collection<CopyRunner> runners) {
-        if (asking) {
-            return List.of();
+    /** Adds a partition that {@linkplain Progress#wantsHighWatermark wants} its high watermark. */
+    void add(CopyRunner runner, Progress progress) {
+        waiting.add(runner);
+        if (!progress.fetching() || limited.contains(runner.target().partition().topicId())) {
+            pollSoon();
+        }
+    }
+
+    void remove(CopyRunner runner) {
+        waiting.remove(runner);
+    }
+
+    private void pollSoon() {
+        if (!scheduled) {
+            scheduled = true;
+            queue.schedule(this::pollAsScheduled, share.pause(SOON));
+        }
+    }
+
+    private void pollAsScheduled() {
+        scheduled = false;
+        if (reported.isDone()) {
+            share.run(this::poll);
+        } else {
+            pollSoon();
+        }
+    }
+
+    /** Requests those of the partitions whose turn it is, unless a request is in flight. */
+    void poll() {
+        if (!reported.isDone()) {
+            return;
+        }
+        waiting.removeIf(runner -> {
+            Progress progress = runner.progress();
+            return progress == null || !progress.wantsHighWatermark();
+        });
+        if (waiting.size() > MAX_PARTITIONS) {
+            pollSoon();
         }
         Map<TopicIdPartition, Requested> requested = new HashMap<>();
-        for (CopyRunner runner : runners) {
-            Progress progress = runner.progress();
-            if (progress != null && progress.wantsHighWatermark() && requested.size() < MAX_PARTITIONS) {
-                requested.put(runner.target().partition(), new Requested(runner, runner.attempt()));
-            }
+        for (CopyRunner runner : waiting.stream().limit(MAX_PARTITIONS).toList()) {
+            requested.put(runner.target().partition(), new Requested(runner, runner.attempt()));
+            waiting.remove(runner);
+            waiting.add(runner);
         }
-        if (requested.isEmpty()) {
-            return List.of();
+        if (!requested.isEmpty()) {
+            send(requested);
         }
-        asking = true;
+    }
+
+    /** Returns a future that completes when the last request has ended in any way. */
+    CompletableFuture<Void> reported() {
+        return reported;
+    }
+
+    private void send(Map<TopicIdPartition, Requested> requested) {
         Request request = new Request.Describe(List.copyOf(requested.keySet()));
+        reported = new CompletableFuture<>();
         queue.then(bridge.send(request, Response.Description.class), (description, problem) -> {
-            asking = false;
-            // Without an answer the next poll asks again, and WATCH reports a lost connection.
-            if (description != null) {
-                report(description, requested);
+            try {
+                // Without an answer the next poll asks again, and WATCH reports a lost connection.
+                if (description != null) {
+                    report(description, requested);
+                }
+            } finally {
+                reported.complete(null);
             }
         });
-        return requested.values().stream().map(Requested::runner).toList();
     }
 
     private static void report(Response.Description description, Map<TopicIdPartition, Requested> requested) {

@@ -48,8 +48,6 @@ public final class MirrorCopies implements AutoCloseable {
     private final SourceEnds sourceEnds;
     private final ContentChecks checks;
     private final Set<CopyRunner> runners = new LinkedHashSet<>();
-    /** Those that may lack records, or replicas of them: the others need no check. */
-    private final Set<CopyRunner> unsettled = new LinkedHashSet<>();
 
     private final Map<Integer, BrokerFetcher> fetchers = new HashMap<>();
     private final Map<CopyRunner, Fetching> fetching = new HashMap<>();
@@ -67,7 +65,7 @@ public final class MirrorCopies implements AutoCloseable {
         machine = new CopyMachine(settings.limits());
         bridge = new CopyBridge(settings.bridge());
         asker = new SourceQueries(settings.source());
-        highWatermarks = new HighWatermarks(queue, settings.bridge());
+        highWatermarks = new HighWatermarks(queue, settings.bridge(), settings.limited());
         awaited = new AwaitedCommits(queue, settings.bridge());
         sourceEnds = new SourceEnds(queue, settings.source());
         checks = new ContentChecks(queue, settings);
@@ -122,7 +120,7 @@ public final class MirrorCopies implements AutoCloseable {
     /** Stops a copy: completes when no append of it is under way. */
     public CompletableFuture<Void> stop(CopyRunner runner) {
         runners.remove(runner);
-        unsettled.remove(runner);
+        highWatermarks.remove(runner);
         doubting.remove(runner);
         stopFetch(runner);
         return runner.stop();
@@ -179,9 +177,8 @@ public final class MirrorCopies implements AutoCloseable {
         return longest;
     }
 
-    /** A copy under way lacks records, or replicas of them. */
-    void unsettled(CopyRunner runner) {
-        unsettled.add(runner);
+    void wantsHighWatermark(CopyRunner runner, Progress progress) {
+        highWatermarks.add(runner, progress);
     }
 
     /** An append has completed, or the high watermark has risen. */
@@ -196,24 +193,18 @@ public final class MirrorCopies implements AutoCloseable {
         }
     }
 
-    /** Asks for local high watermarks that no append will report; to be called several times a second. */
-    public void pollHighWatermarks() {
-        unsettled.removeIf(MirrorCopies::isSettled);
-        List<CopyRunner> requested = highWatermarks.poll(unsettled);
-        requested.forEach(unsettled::remove);
-        unsettled.addAll(requested);
+    /** Requests the local high watermarks that no append will report. The future completes when the request has ended, and never fails. */
+    public CompletableFuture<Void> refreshHighWatermarks() {
+        highWatermarks.poll();
+        return highWatermarks.reported();
+    }
+
+    /** Requests the offsets that no fetch or append will report soon, and ends overdue waits; to be called once a second. */
+    public void poll() {
+        highWatermarks.poll();
+        sourceEnds.poll(runners, System.nanoTime(), unchangedEvery());
         proofs.expire(System.nanoTime());
         fetchers.values().forEach(BrokerFetcher::expire);
-    }
-
-    private static boolean isSettled(CopyRunner runner) {
-        Progress progress = runner.progress();
-        return progress == null || progress.isSettled();
-    }
-
-    /** Asks the source for ends that no fetch will report soon; to be called once a second. */
-    public void followSource() {
-        sourceEnds.poll(runners, System.nanoTime(), unchangedEvery());
     }
 
     boolean isFarBehind(long bytes) {
@@ -442,8 +433,8 @@ public final class MirrorCopies implements AutoCloseable {
             // Nobody waits: the daemon, or the mirror, ends.
             CompletableFuture<Void> unused = runner.stop();
         }
+        runners.forEach(highWatermarks::remove);
         runners.clear();
-        unsettled.clear();
         doubting.clear();
     }
 

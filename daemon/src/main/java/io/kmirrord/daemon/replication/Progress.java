@@ -71,11 +71,6 @@ public record Progress(
         return new CopyReport.Progressed(log.end(), log.end() >= sourceHighWatermark);
     }
 
-    /** Returns whether all that the source has is here, and replicated. */
-    boolean isSettled() {
-        return log.highWatermark() >= Math.max(log.end(), sourceHighWatermark);
-    }
-
     /** Returns whether an answer without records, from a source that is like this, changes nothing here. */
     boolean isNoNews(long highWatermark, long logStart) {
         return fetching && highWatermark == sourceHighWatermark && logStart == sourceLogStart && !logStartBehind();

@@ -61,6 +61,7 @@ abstract class CopyFixture {
     volatile boolean silent;
     volatile boolean tombstonesMayBeGone;
     volatile boolean compacted;
+    volatile boolean polling = true;
     volatile CompletableFuture<LastBatch> tail =
             CompletableFuture.completedFuture(new LastBatch(Tail.ABSENT, null, -1));
     final FetchPace pace = new FetchPace(System::nanoTime, queue::schedule);
@@ -110,8 +111,13 @@ abstract class CopyFixture {
     }
 
     CopyFixture() {
-        queue.repeat(copies::pollHighWatermarks, Duration.ofMillis(20));
-        queue.repeat(copies::followSource, Duration.ofMillis(20));
+        queue.repeat(
+                () -> {
+                    if (polling) {
+                        copies.poll();
+                    }
+                },
+                Duration.ofMillis(20));
     }
 
     @AfterEach

@@ -17,6 +17,7 @@ import io.kmirrord.protocol.RecordBatches;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -40,7 +41,7 @@ final class FetchRoundsTest {
     private final List<EventQueue> queues = List.of(new EventQueue("shard-0"), new EventQueue("shard-1"));
     private final Queue<Timer> timers = new ConcurrentLinkedQueue<>();
     private final FetchInterval interval =
-            new FetchInterval(() -> 1_030, (task, delay) -> timers.add(new Timer(task, delay.toMillis())));
+            new FetchInterval(0, () -> 1_030, (task, delay) -> timers.add(new Timer(task, delay.toMillis())));
     private final FetchPace pace = new FetchPace(System::nanoTime, queues.get(0)::schedule);
     private final AtomicInteger interruptions = new AtomicInteger();
     private final AtomicInteger appends = new AtomicInteger();
@@ -321,5 +322,17 @@ final class FetchRoundsTest {
         round();
         assertThat(first.lag()).isZero();
         assertThat(appends).hasValue(5);
+    }
+
+    @Test
+    void theDaemonsOfAClusterStartTheirRoundsAtDifferentTimes() {
+        List<Long> delaysMs = new ArrayList<>();
+        for (int nodeId = 1; nodeId <= 3; nodeId++) {
+            FetchInterval own = new FetchInterval(nodeId, () -> 1_000, (task, delay) -> delaysMs.add(delay.toMillis()));
+            own.set(100);
+            own.atNextRound(() -> {});
+        }
+
+        assertThat(delaysMs).containsExactly(61L, 23L, 85L);
     }
 }
