@@ -282,8 +282,8 @@ final class LimitsTest extends ApiFixture {
     }
 
     @Test
-    void anImportRestoresTheDefinitionWithoutItsBacklog(@TempDir Path dir) {
-        stored(20);
+    void anImportRestoresEveryDefinitionAndTheQuotaCountsThem(@TempDir Path dir) {
+        stored(35);
         String file = dir.resolve("state").toString();
         assertThat(cluster.run("state", "export", file).exitCode()).isZero();
         FakeCluster restored = new FakeCluster();
@@ -292,9 +292,16 @@ final class LimitsTest extends ApiFixture {
         assertThat(List.of("west", "merger"))
                 .allSatisfy(mirror -> assertThat(restored.state.view().mirror(mirror))
                         .isEqualTo(cluster.state.view().mirror(mirror)));
-        assertThat(restored.state.view().revision("west")).isEqualTo(21);
-        assertThat(StateQuota.of(restored.state.view(), "west", nowMs).backlog())
-                .isLessThan(2_000_000);
+        assertThat(restored.state.view().records().stream().map(StateRecord::key))
+                .filteredOn(key -> key instanceof RecordKey.Mirror definition
+                        && definition.mirror().equals("west"))
+                .hasSize(36);
+        assertThat(StateQuota.of(restored.state.view(), "west", nowMs))
+                .isEqualTo(StateQuota.of(cluster.state.view(), "west", nowMs));
+        restored.topics.putAll(cluster.topics);
+        assertThat(restored.run("pause", "west", "--no-wait").err()).contains("exceeded its quota");
+        assertThat(restored.run("failover", "west", "--yes", "--no-wait").exitCode())
+                .isZero();
     }
 
     @Test

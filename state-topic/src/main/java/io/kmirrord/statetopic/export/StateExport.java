@@ -23,13 +23,7 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
 
@@ -41,9 +35,6 @@ import org.apache.kafka.common.Uuid;
  */
 public final class StateExport {
     private static final int RECORDS_PER_WRITE = 500;
-
-    /** For each mirror. A quarter of its quota, so that its team can still change it after an import. */
-    private static final long DEFINITION_BYTES = 2_000_000;
 
     private StateExport() {}
 
@@ -152,29 +143,6 @@ public final class StateExport {
         return record;
     }
 
-    /** Leaves out each mirror's oldest replaced definitions. They have no effect, but every reader would hold them until the cleanup. */
-    private static List<StateRecord> withoutBacklog(List<StateRecord> records) {
-        Map<RecordKey.Mirror, Long> newestFirst = new TreeMap<>(Comparator.comparing(RecordKey.Mirror::mirror)
-                .thenComparingInt(RecordKey.Mirror::revision)
-                .thenComparing(RecordKey.Mirror::operationId)
-                .reversed());
-        for (StateRecord record : records) {
-            if (record.key() instanceof RecordKey.Mirror key) {
-                newestFirst.put(key, RecordSize.of(record));
-            }
-        }
-        Map<String, Long> totals = new HashMap<>();
-        Set<RecordKey> omitted = new HashSet<>();
-        newestFirst.forEach((key, bytes) -> {
-            if (totals.merge(key.mirror(), bytes, Long::sum) > DEFINITION_BYTES) {
-                omitted.add(key);
-            }
-        });
-        return records.stream()
-                .filter(record -> !omitted.contains(record.key()))
-                .toList();
-    }
-
     private record Parsed(Header header, Uuid topicId, List<StateRecord> records) {}
 
     private static Uuid id(Header header) throws IOException {
@@ -206,7 +174,7 @@ public final class StateExport {
             return new Parsed(
                     header,
                     id(header),
-                    withoutBacklog(records).stream()
+                    records.stream()
                             .filter(StateExport::isKept)
                             .map(StateExport::withoutProof)
                             .toList());
