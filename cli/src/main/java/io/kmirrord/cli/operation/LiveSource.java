@@ -9,6 +9,7 @@ import io.kmirrord.cli.io.Durations;
 import io.kmirrord.statemachine.codec.OutcomeParts;
 import io.kmirrord.statemachine.codec.SurveyCodec;
 import io.kmirrord.statemachine.survey.SurveyResult;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -72,7 +73,7 @@ public record LiveSource(Invocation call) {
 
     private static SurveyResult result(StateView view, RecordKey.Request key, RecordValue.Outcome outcome) {
         if (!outcome.done()) {
-            return "UNREACHABLE".equals(outcome.details().get("code"))
+            return ComparisonCode.UNREACHABLE.isOf(outcome)
                     ? new SurveyResult.Unavailable(
                             SurveyResult.Cause.SOURCE_UNREACHABLE, "the source is unreachable: " + outcome.message())
                     : new SurveyResult.Unavailable(SurveyResult.Cause.REJECTED, outcome.message());

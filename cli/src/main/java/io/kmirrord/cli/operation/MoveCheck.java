@@ -16,7 +16,6 @@ import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,19 +111,18 @@ public record MoveCheck(
         if (found.lines().size() < 2) {
             return outcome.message();
         }
-        return found.lines().size() > OBSTACLES ? summary(found, List.of()) : listed("", found.lines());
+        return found.lines().size() > OBSTACLES ? summary(found, List.of()) : listed("", found.texts());
     }
 
-    /** Leaves out the causes that quote one of the explained texts. */
+    /** Leaves out the causes that are explained elsewhere. */
     private static String summary(ObstacleLines found, List<String> explained) {
-        List<List<String>> causes = found.byCause().stream()
-                .filter(same ->
-                        same.stream().noneMatch(line -> explained.stream().anyMatch(line::contains)))
+        List<List<ObstacleLines.Line>> causes = found.byCause().stream()
+                .filter(same -> !explained.contains(same.get(0).cause()))
                 .toList();
         List<String> lines = new ArrayList<>();
         causes.stream()
                 .limit(CAUSES)
-                .forEach(same -> lines.add(same.get(0)
+                .forEach(same -> lines.add(same.get(0).text()
                         + (same.size() == 1
                                 ? ""
                                 : " (and " + (found.omitted() > 0 ? "at least " : "") + (same.size() - 1)
@@ -154,12 +152,9 @@ public record MoveCheck(
                 .filter(one ->
                         one.rule().consequence() == Consequence.DIFFERENT || (many && one.rule() == MoveRule.MISSING))
                 .toList();
-        List<String> explained = known.reports().values().stream()
-                .flatMap(report -> report.skipped().stream())
-                .filter(item -> shown.stream()
-                        .anyMatch(one ->
-                                one.rule() == MoveRule.MISSING && item.reason().equals(one.reason())))
-                .map(Skipped::text)
+        List<String> explained = shown.stream()
+                .filter(one -> one.rule() == MoveRule.MISSING && one.reason() != null)
+                .map(one -> ObstacleLines.cause("topic", one.reason()))
                 .toList();
         return MoveFinding.listing(withFullDisks(many ? summary(found, explained) : reason), shown);
     }

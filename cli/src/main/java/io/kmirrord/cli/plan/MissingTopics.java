@@ -6,6 +6,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.Evidence;
 import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.assessment.Reasons;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -30,6 +31,7 @@ public final class MissingTopics {
 
     private static final String UNKNOWN = "unknown";
     private static final String REASON = Reasons.MISSING_AT_FAILOVER;
+    private static final String FACT = "was missing at the failover";
 
     private MissingTopics() {}
 
@@ -70,8 +72,9 @@ public final class MissingTopics {
                                         "topic",
                                         topic,
                                         REASON,
-                                        "was missing at the failover",
-                                        offsets.matches("[0-9]{1,18}") ? Long.valueOf(offsets) : null));
+                                        FACT,
+                                        offsets.matches("[0-9]{1,18}") ? Long.valueOf(offsets) : null,
+                                        new Clauses(FACT, "")));
                     }
                 });
             }

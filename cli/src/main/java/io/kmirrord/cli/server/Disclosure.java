@@ -16,12 +16,12 @@ import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Reasons;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecoverySets;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -62,15 +62,6 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     private static final Set<String> GROUP_DETAILS =
             Set.of("groups with active members", "groups past the truncation offset", "groups not checked");
-
-    /** By the coordinator's code. */
-    private static final Map<String, String> PROMOTION_CAUSES = Map.of(
-            "LAG", "the source is still in use, or has records, topics or group offsets that are not replicated",
-            "NOT_MIRRORED", "a selected topic or partition is not mirrored",
-            "NOT_MIRRORING", "a selected partition is not replicating, so it cannot catch up",
-            "UNREACHABLE", "the source is unreachable",
-            "DENIED", "the source denied the mirror's request",
-            "OTHER_CLUSTER", "the source's address leads to another cluster");
 
     /** Followed by a partition, whose records the value counts. */
     private static final String WOULD_CUT = "would cut ";
@@ -301,7 +292,8 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
                                     + whole.path("cause").asText())
                     .put("whatToDo", choices(whole.path("recoverySets")));
         }
-        Optional.ofNullable(PROMOTION_CAUSES.get(whole.path("reason").asText()))
+        ComparisonCode.of(whole.path("reason").asText())
+                .map(ComparisonCode::meaning)
                 .ifPresent(cause -> shown.put("message", "mirror '" + mirror + "' was not promoted: " + cause));
         RefusalCode.of(whole.path("reason").asText())
                 .ifPresent(code -> shown.put(

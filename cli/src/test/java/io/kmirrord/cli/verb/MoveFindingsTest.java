@@ -115,8 +115,8 @@ final class MoveFindingsTest {
 
     @Test
     void aTopicThatOnlyDiscoveryKnowsIsCountedAlthoughTheStopEndsItsReport() {
-        StateRecord missing =
-                report(Coordinated.DISCOVERY, new Skipped("topic", "a_b", "NAME_CONFLICT", "collides", 50L));
+        StateRecord missing = report(
+                Coordinated.DISCOVERY, new Skipped("topic", "a_b", "NAME_CONFLICT", "collides").withOffsets(50L));
         cluster.state.seed(missing);
         assertThat(run(ExitCode.OK, "failover west --topics users")).doesNotContain("a_b");
         assertThat(run(ExitCode.OK, "failover west --dry-run")).containsPattern(row("a_b", "TOPIC_MISSING"));
@@ -144,8 +144,8 @@ final class MoveFindingsTest {
 
     @Test
     void aTopicThatWasStartedSinceDiscoveryCountedItIsNotLost() {
-        cluster.state.seed(
-                report(Coordinated.DISCOVERY, new Skipped("topic", "users", "NOT_CREATED", "is rejected", 50L)));
+        cluster.state.seed(report(
+                Coordinated.DISCOVERY, new Skipped("topic", "users", "NOT_CREATED", "is rejected").withOffsets(50L)));
         assertThat(run(ExitCode.OK, "failover west")).contains("Lost: at least 0 records");
     }
 

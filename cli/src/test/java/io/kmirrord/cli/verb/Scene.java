@@ -15,6 +15,8 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.Clauses;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.ObstacleLines;
@@ -48,9 +50,9 @@ final class Scene {
     final FakeCluster east = new FakeCluster();
     final FakeCluster west = new FakeCluster();
     /** Reasons for which the coordinator's comparison fails. */
-    final List<String> obstacles = new ArrayList<>();
+    final List<ObstacleLines.Line> obstacles = new ArrayList<>();
     /** Reasons for which it fails once the source is closed. */
-    final List<String> lateObstacles = new ArrayList<>();
+    final List<ObstacleLines.Line> lateObstacles = new ArrayList<>();
 
     private final Map<String, List<Skipped>> reports = new TreeMap<>();
     private final Map<String, SourceSurvey.Topic> surveyed = new TreeMap<>();
@@ -133,7 +135,7 @@ final class Scene {
         List.of("groups", "configs", "acls")
                 .forEach(subject -> report(subject, new Skipped(subject, "all", "ROUND_FAILED", silence)));
         store();
-        obstacles.add(silence);
+        obstacles.add(new ObstacleLines.Line("NOT_CHECKED", silence));
         west.failOpening(() -> CliError.UNREACHABLE.with("no response from w:9092"));
     }
 
@@ -147,13 +149,19 @@ final class Scene {
                     "lost" + suffix,
                     "DELETED_AT_DESTINATION",
                     END,
-                    " was deleted on the destination and is not recreated automatically; stop it, then start it, both with --topics, to replicate it from scratch");
+                    " ",
+                    new Clauses(
+                            "was deleted on the destination and is not recreated automatically",
+                            "stop it, then start it, both with --topics, to replicate it from scratch"));
             missing(
                     "a.b" + suffix,
                     "NAME_CONFLICT",
                     50 + number,
-                    ": its name collides with the destination's topic 'a_b" + suffix
-                            + "', because Kafka does not distinguish '.' from '_'; exclude it, or mirror it with another prefix");
+                    ": ",
+                    new Clauses(
+                            "its name collides with the destination's topic 'a_b" + suffix
+                                    + "', because Kafka does not distinguish '.' from '_'",
+                            "exclude it, or mirror it with another prefix"));
             String table = "table" + suffix;
             report(
                     "logs",
@@ -196,11 +204,12 @@ final class Scene {
         store();
     }
 
-    private void missing(String topic, String reason, long offsets, String text) {
-        Skipped item = new Skipped("topic", topic, reason, "topic '" + topic + "'" + text, offsets);
+    private void missing(String topic, String reason, long offsets, String separator, Clauses clauses) {
+        Skipped item = new Skipped(
+                "topic", topic, reason, "topic '" + topic + "'" + separator + clauses.joined(), offsets, clauses);
         report(Coordinated.DISCOVERY, item);
         survey(topic, offsets, SourceSurvey.UNKNOWN, item);
-        obstacles.add(item.text());
+        obstacles.add(new ObstacleLines.Line(ObstacleLines.cause("topic", reason), item.text()));
     }
 
     void report(String subject, Skipped item) {
@@ -245,7 +254,7 @@ final class Scene {
         if (value instanceof DaemonRequest.PromotionCheck) {
             outcome = compared(obstacles);
         } else if (value instanceof DaemonRequest.StartRequest && dead) {
-            outcome = new Outcome(false, obstacles.get(0), 1, NOW_MS, Map.of("code", "SOURCE_UNREACHABLE"));
+            outcome = new Outcome(false, obstacles.get(0).text(), 1, NOW_MS, Map.of("code", "SOURCE_UNREACHABLE"));
         } else if (value instanceof DaemonRequest.SwitchoverCheck check) {
             outcome = compared(check.fenced() ? lateObstacles : obstacles);
         } else if (value instanceof DaemonRequest.ConsistentFailover request) {
@@ -280,7 +289,7 @@ final class Scene {
         return records;
     }
 
-    private static Outcome compared(List<String> found) {
+    private static Outcome compared(List<ObstacleLines.Line> found) {
         return found.isEmpty()
                 ? done(
                         "2 partitions have caught up with the source, and group offsets are synced",
@@ -291,17 +300,10 @@ final class Scene {
                                 "none"))
                 : new Outcome(
                         false,
-                        found.stream().limit(20).collect(Collectors.joining("; ")),
+                        found.stream().limit(20).map(ObstacleLines.Line::text).collect(Collectors.joining("; ")),
                         1,
                         NOW_MS,
-                        Map.of(
-                                "code",
-                                "LAG",
-                                DaemonRequest.PromotionCheck.LEFT_BEHIND,
-                                ObstacleLines.ranked(found, 200).stream()
-                                                .limit(200)
-                                                .collect(Collectors.joining("\n"))
-                                        + (found.size() > 200 ? "\nand " + (found.size() - 200) + " more" : "")));
+                        ObstacleLines.ranked(found, 200).details(ComparisonCode.LAG));
     }
 
     private static Outcome done(String message, Map<String, String> details) {

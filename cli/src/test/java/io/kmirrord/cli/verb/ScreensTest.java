@@ -8,6 +8,7 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.testkit.junit.Golden;
@@ -237,7 +238,8 @@ final class ScreensTest {
         Scene scene = damaged(0);
         scene.report(MirrorReports.DISKS, new Skipped("directory", DISK, "DISK_LOW", "has reached disk.floor.bytes"));
         scene.store();
-        (closed ? scene.lateObstacles : scene.obstacles).add("timed out: orders-0 is 5 records behind");
+        (closed ? scene.lateObstacles : scene.obstacles)
+                .add(new ObstacleLines.Line("BEHIND", "timed out: orders-0 is 5 records behind"));
         assertThat(text(scene, command))
                 .containsPattern("timed out|timeout expired")
                 .containsOnlyOnce(DISK);
@@ -263,7 +265,7 @@ final class ScreensTest {
     @ValueSource(strings = {"promote west", "plan switchover west"})
     void frequentObstaclesDoNotHideARareOne(String command) {
         Scene scene = damaged(110);
-        scene.obstacles.add("group billing has members on the source");
+        scene.obstacles.add(new ObstacleLines.Line("GROUP_ACTIVE", "group billing has members on the source"));
         assertThat(text(scene, command))
                 .contains("221 obstacles", "group billing", "110 topics a mirror topic was deleted")
                 .doesNotContain("topic 'lost", "topic 'a.b");
@@ -272,8 +274,10 @@ final class ScreensTest {
     @Test
     void obstaclesWithoutAFindingAreSummarizedToo() {
         Scene scene = damaged(0);
-        IntStream.range(0, 30).forEach(number -> scene.obstacles.add("orders-" + number + " is 5 records behind"));
-        scene.obstacles.add("group billing has members on the source");
+        IntStream.range(0, 30)
+                .forEach(number -> scene.obstacles.add(
+                        new ObstacleLines.Line("BEHIND", "orders-" + number + " is 5 records behind")));
+        scene.obstacles.add(new ObstacleLines.Line("GROUP_ACTIVE", "group billing has members on the source"));
         assertThat(text(scene, "promote west"))
                 .contains("orders-0 is 5 records behind (and 29 more like it)", "group billing");
     }

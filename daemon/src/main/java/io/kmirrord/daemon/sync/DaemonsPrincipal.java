@@ -41,6 +41,11 @@ public final class DaemonsPrincipal {
 
     static Skipped named(Skipped skipped, StateWriter writer) {
         return new Skipped(
-                skipped.kind(), skipped.name(), skipped.reason(), named(skipped.text(), writer), skipped.offsets());
+                skipped.kind(),
+                skipped.name(),
+                skipped.reason(),
+                named(skipped.text(), writer),
+                skipped.offsets(),
+                skipped.clauses() == null ? null : skipped.clauses().map(part -> named(part, writer)));
     }
 }

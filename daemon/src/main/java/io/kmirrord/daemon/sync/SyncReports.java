@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.sync;
 
 import io.kmirrord.statemachine.codec.RecordSize;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -28,6 +29,7 @@ public final class SyncReports {
     private static final int NAME_CHARS = 500;
 
     private static final int TEXT_CHARS = 2_000;
+    private static final int CLAUSE_CHARS = 600;
 
     private SyncReports() {}
 
@@ -60,13 +62,23 @@ public final class SyncReports {
                 .limit(SKIPPED_SHOWN)
                 .sorted()
                 .map(skipped::get)
-                .map(one -> new Skipped(
-                        one.kind(),
-                        RecordSize.shortened(one.name(), NAME_CHARS),
-                        one.reason(),
-                        RecordSize.shortened(one.text(), TEXT_CHARS),
-                        one.offsets()))
+                .map(SyncReports::shortened)
                 .toList();
+    }
+
+    /** The text and its clauses share one allowance. */
+    private static Skipped shortened(Skipped item) {
+        Clauses clauses =
+                item.clauses() == null ? null : item.clauses().map(part -> RecordSize.shortened(part, CLAUSE_CHARS));
+        return new Skipped(
+                item.kind(),
+                RecordSize.shortened(item.name(), NAME_CHARS),
+                item.reason(),
+                RecordSize.shortened(
+                        item.text(),
+                        TEXT_CHARS - (clauses == null ? 0 : clauses.joined().length())),
+                item.offsets(),
+                clauses);
     }
 
     /**

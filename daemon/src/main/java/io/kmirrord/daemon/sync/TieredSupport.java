@@ -29,6 +29,10 @@ public final class TieredSupport {
 
     /** Returns the cause and the remedy. */
     public static String text(List<Integer> missing) {
-        return "the daemon or storage bridge of nodes " + missing + " is too old for tiered storage; upgrade them";
+        return cause(missing) + "; upgrade them";
+    }
+
+    public static String cause(List<Integer> missing) {
+        return "the daemon or storage bridge of nodes " + missing + " is too old for tiered storage";
     }
 }

@@ -38,8 +38,6 @@ final class VerifyPlan {
     private static final long SUSPECT_REPEAT_MS =
             LongTimers.of(Duration.ofMinutes(5)).toMillis();
 
-    private static final String EARLIER = "found earlier and not compared again: ";
-
     private static final Comparator<Due> ORDER = Comparator.comparing(
                     (Due due) -> !due.pass().problem().isEmpty())
             .thenComparing(due -> due.before() == null ? 0 : due.before().atMs());
@@ -71,9 +69,7 @@ final class VerifyPlan {
                     last == null || last.generation() != now.generation() ? List.of() : last.differences();
             List<CopyDifference> kept = earlier.stream()
                     .filter(one -> absent.contains(one.node()) || (!now.isComplete() && now.differing() == 0))
-                    .map(one -> one.text().startsWith(EARLIER)
-                            ? one
-                            : new CopyDifference(one.node(), one.first(), one.last(), EARLIER + one.text()))
+                    .map(CopyDifference::carriedOver)
                     .toList();
             boolean suspect = now.followUp() || (last != null && last.differing() > 0);
             return now.advanced(now.to(), 0, 0, kept)

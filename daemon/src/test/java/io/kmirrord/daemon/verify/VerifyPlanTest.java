@@ -219,4 +219,19 @@ final class VerifyPlanTest {
                 .ended(NOW));
         assertThat(only()).as("what was left out is tried again soon").isEqualTo(VerifyPass.begin(GENERATION, NOW));
     }
+
+    @Test
+    void aDifferenceIsMarkedAsEarlierOnlyOnce() {
+        mirror();
+        record(compared(VerifyPass.begin(GENERATION, 100), new CopyDifference(3, 7, 7, "missing"))
+                .ended(NOW));
+        record(request(200).due().get(0).ended(compared(only()), List.of(3), NOW));
+        assertThat(request(300)
+                        .due()
+                        .get(0)
+                        .ended(compared(only()), List.of(3), NOW)
+                        .differences())
+                .extracting(CopyDifference::text)
+                .containsExactly("found earlier and not compared again: missing");
+    }
 }

@@ -4,12 +4,13 @@ package io.kmirrord.it.releases;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import io.kmirrord.cli.io.Json;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the fields that Jackson writes for a type, each as {@code .path.to[].field TYPE}. */
 final class JsonFields {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER = Json.MAPPER;
 
     private JsonFields() {}
 

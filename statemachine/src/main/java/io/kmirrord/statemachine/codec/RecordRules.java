@@ -119,6 +119,7 @@ record RecordRules(long writtenMs) {
             "Recorded.position",
             "Salvage.sourceClusterId",
             "Shrink.value",
+            "Skipped.clauses",
             "Skipped.offsets",
             "Verification.last",
             "Verification.running");

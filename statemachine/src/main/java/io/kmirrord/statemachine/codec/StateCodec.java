@@ -359,6 +359,7 @@ public final class StateCodec {
         for (JsonNode difference : pass.path("differences")) {
             if (difference instanceof ObjectNode one) {
                 one.putIfAbsent("onSource", BooleanNode.FALSE);
+                one.putIfAbsent("earlier", BooleanNode.FALSE);
             }
         }
     }
@@ -424,6 +425,7 @@ public final class StateCodec {
     private static void supplyToSkipped(JsonNode item) {
         if (item instanceof ObjectNode skipped) {
             skipped.putIfAbsent("offsets", MAPPER.nullNode());
+            skipped.putIfAbsent("clauses", MAPPER.nullNode());
         }
     }
 

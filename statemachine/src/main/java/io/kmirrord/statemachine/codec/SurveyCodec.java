@@ -4,8 +4,10 @@ package io.kmirrord.statemachine.codec;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +23,8 @@ import java.util.UUID;
  * [log start, last stable, high watermark, destination end]             the next partition of that topic
  * </pre>
  *
- * <p>A later release may add elements at the end of a line; they are ignored.
+ * <p>The line of a skipped topic continues with its fact and its advice, except in releases up to 0.4.0.
+ * A later release may add elements at the end of a line; they are ignored.
  */
 public final class SurveyCodec {
     private static final int TEXT_LIMIT = 1_000;
@@ -32,14 +35,18 @@ public final class SurveyCodec {
         List<String> lines = new ArrayList<>();
         survey.topics().forEach((name, topic) -> {
             Skipped skipped = topic.skipped();
-            lines.add(mapper.createArrayNode()
+            ArrayNode line = mapper.createArrayNode()
                     .add(shortened(name))
                     .add(topic.id() == null ? null : topic.id().toString())
                     .add(topic.matching())
                     .add(skipped == null ? null : skipped.reason())
                     .add(skipped == null ? null : shortened(skipped.text()))
-                    .add(shortened(topic.unread()))
-                    .toString());
+                    .add(shortened(topic.unread()));
+            if (skipped != null && skipped.clauses() != null) {
+                line.add(shortened(skipped.clauses().fact()))
+                        .add(shortened(skipped.clauses().advice()));
+            }
+            lines.add(line.toString());
             topic.partitions()
                     .forEach(one -> lines.add("[" + one.logStart() + "," + one.lastStable() + "," + one.highWatermark()
                             + "," + one.destinationEnd() + "]"));
@@ -75,11 +82,14 @@ public final class SurveyCodec {
     }
 
     private static SourceSurvey.Topic topic(JsonNode line, List<SourceSurvey.Partition> partitions) {
+        Clauses clauses = line.path(7).isTextual() ? new Clauses(text(line, 6), text(line, 7)) : null;
         return new SourceSurvey.Topic(
                 line.path(1).isNull() ? null : UUID.fromString(text(line, 1)),
                 line.path(2).asBoolean(true),
                 partitions,
-                line.path(3).isNull() ? null : new Skipped("topic", text(line, 0), text(line, 3), text(line, 4)),
+                line.path(3).isNull()
+                        ? null
+                        : new Skipped("topic", text(line, 0), text(line, 3), text(line, 4), null, clauses),
                 text(line, 5));
     }
 

@@ -11,8 +11,9 @@ import io.kmirrord.statemachine.settings.Printable;
  * @param last last offset concerned
  * @param text what differs, a phrase
  * @param onSource whether the broker is a follower on the source
+ * @param earlier whether an earlier pass found it, and this one did not compare it again
  */
-public record CopyDifference(int nodeId, long first, long last, String text, boolean onSource) {
+public record CopyDifference(int nodeId, long first, long last, String text, boolean onSource, boolean earlier) {
     /** Texts may quote answers of another cluster: as they are read back, so that a result is the same then. */
     public CopyDifference {
         text = Printable.line(text);
@@ -20,7 +21,7 @@ public record CopyDifference(int nodeId, long first, long last, String text, boo
 
     /** Creates a difference of a {@link #node}. */
     public CopyDifference(int node, long first, long last, String text) {
-        this(brokerId(node), first, last, text, isOnSource(node));
+        this(brokerId(node), first, last, text, isOnSource(node), false);
     }
 
     /** Identifies the broker among those of both clusters, whose ids overlap. On the destination, it is the broker's id. */
@@ -44,6 +45,18 @@ public record CopyDifference(int nodeId, long first, long last, String text, boo
     /** Names the replica of a {@link #node} in a message. */
     public static String replica(int node) {
         return "the replica on node " + brokerId(node) + (isOnSource(node) ? " of the source" : "");
+    }
+
+    /** Returns the difference for a later pass that could not compare it again. */
+    public CopyDifference carriedOver() {
+        return earlier
+                ? this
+                : new CopyDifference(
+                        nodeId, first, last, "found earlier and not compared again: " + text, onSource, true);
+    }
+
+    CopyDifference extendedTo(long offset) {
+        return new CopyDifference(nodeId, first, offset, text, onSource, earlier);
     }
 
     /** Returns whether another difference goes on where this one ends. */

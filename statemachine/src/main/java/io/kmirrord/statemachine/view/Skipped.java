@@ -3,7 +3,6 @@ package io.kmirrord.statemachine.view;
 
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Printable;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,20 +12,27 @@ import org.jspecify.annotations.Nullable;
  * @param kind such as {@code group}
  * @param name of it
  * @param reason one word
- * @param text for operators: what is wrong and, after a semicolon or a full stop, what to do
+ * @param text for operators: what is wrong, and what to do
  * @param offsets that the source has of a topic which the destination lacks; null for other items, and if unknown
+ * @param clauses the parts of the text; null for items that are only printed whole, and in the reports of releases up to 0.4.0
  */
 public record Skipped(
         String kind,
         String name,
         String reason,
         String text,
-        @Nullable Long offsets) {
+        @Nullable Long offsets,
+        @Nullable Clauses clauses) {
     /** The name of an item that stands for all of its kind. */
     public static final String ALL = "all of them";
 
     public Skipped(String kind, String name, String reason, String text) {
-        this(kind, name, reason, text, null);
+        this(kind, name, reason, text, null, null);
+    }
+
+    /** Returns an item about a topic, for which summaries print the clauses. */
+    public static Skipped topic(String name, String reason, String text, Clauses clauses) {
+        return new Skipped("topic", name, reason, text, null, clauses);
     }
 
     /** Names and reasons may be another cluster's: as they are read back, so that a report is the same then. */
@@ -35,21 +41,31 @@ public record Skipped(
         text = Printable.line(text);
     }
 
+    /** Returns the same with the offsets that only the source has. */
+    public Skipped withOffsets(@Nullable Long count) {
+        return new Skipped(kind, name, reason, text, count, clauses);
+    }
+
     /** Returns the text without its advice and without a leading name. Only for display: decisions use {@link #reason}. */
     public String fact() {
-        return clauses().get(0);
+        return parts().fact();
     }
 
     /** Returns the advice with which the text ends, for display. */
     public Optional<String> advice() {
-        return clauses().stream().skip(1).findFirst();
+        return Optional.of(parts().advice()).filter(advice -> !advice.isEmpty());
     }
 
-    private List<String> clauses() {
+    /** Older releases stored only the text, in which the advice follows the first semicolon or full stop. */
+    private Clauses parts() {
+        if (clauses != null) {
+            return clauses;
+        }
         String subject = kind + " '" + name + "'";
         String predicate =
                 text.startsWith(subject) ? text.substring(subject.length()).replaceFirst("^:? ", "") : text;
         // A broker's rejection is quoted whole: its second sentence is no advice of ours.
-        return RefusalCode.NOT_CREATED.is(reason) ? List.of(predicate) : List.of(predicate.split("[;.] ", 2));
+        String[] parts = predicate.split("[;.] ", RefusalCode.NOT_CREATED.is(reason) ? 1 : 2);
+        return new Clauses(parts[0], parts.length > 1 ? parts[1] : "");
     }
 }

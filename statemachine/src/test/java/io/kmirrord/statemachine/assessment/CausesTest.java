@@ -82,11 +82,11 @@ final class CausesTest {
                 "topics",
                         report(
                                 new Skipped(
-                                        "topic",
-                                        "lost",
-                                        "DELETED_AT_DESTINATION",
-                                        "topic 'lost' was deleted; stop it",
-                                        50L),
+                                                "topic",
+                                                "lost",
+                                                "DELETED_AT_DESTINATION",
+                                                "topic 'lost' was deleted; stop it")
+                                        .withOffsets(50L),
                                 new Skipped(
                                         "topic",
                                         "a.b",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
@@ -84,5 +85,15 @@ final class SurveyCodecTest {
     void aMalformedLineIsRejected(String line) {
         assertThatThrownBy(() -> codec.decode(List.of("[\"a\",null,true,null,null,\"\"]", line), 0))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void punctuationInAFactIsNotTakenForAdvice() {
+        Clauses clauses = new Clauses("is denied: Not authorized. See the log; code 29", "grant it");
+        Skipped item = Skipped.topic("a", "DESTINATION_UNAUTHORIZED", clauses.joined(), clauses);
+        assertThat(item.fact()).isEqualTo(clauses.fact());
+        assertThat(item.advice()).contains("grant it");
+        SourceSurvey survey = new SourceSurvey(Map.of("a", new SourceSurvey.Topic(null, true, List.of(), item, "")), 7);
+        assertThat(codec.decode(codec.encode(survey), 7)).isEqualTo(survey);
     }
 }

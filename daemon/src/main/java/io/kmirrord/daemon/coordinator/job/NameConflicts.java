@@ -7,11 +7,10 @@ import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.statemachine.view.Clauses;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 
@@ -40,7 +39,7 @@ public final class NameConflicts {
         Map<String, SourceTopic> topics = new HashMap<>(source.topics());
         topics.keySet().removeAll(copies.keySet());
         return new SourceTopics(
-                source.clusterId(), topics, source.unavailable(), source.notAllowed(), Set.of(), copies);
+                source.clusterId(), topics, source.unavailable(), source.notAllowed(), Map.of(), copies);
     }
 
     /**
@@ -68,7 +67,7 @@ public final class NameConflicts {
             existing.values().forEach(name -> byMetricName.put(metricName(name), name));
         }
         Map<String, SourceTopic> topics = new HashMap<>(source.topics());
-        Map<String, String> unavailable = new HashMap<>(source.unavailable());
+        Map<String, Clauses> conflicts = new HashMap<>();
         Map<String, String> copies = new HashMap<>();
         for (SourceTopic topic : candidates) {
             String name = topic.name();
@@ -78,28 +77,33 @@ public final class NameConflicts {
             if (!sameId.equals(name) && isPrefixed(atSource, sameId)) {
                 copies.put(name, copy(atSource, sameId));
             } else if (!sameId.equals(name)) {
-                unavailable.put(
+                conflicts.put(
                         name,
-                        "the destination already has this topic, with the same topic id, as '" + sameId
-                                + "', and a cluster can have only one copy of a topic; exclude it, or delete '" + sameId
-                                + "' if its records are not needed");
+                        new Clauses(
+                                "the destination already has this topic, with the same topic id, as '" + sameId
+                                        + "', and a cluster can have only one copy of a topic",
+                                "exclude it, or delete '" + sameId + "' if its records are not needed"));
             } else if (!colliding.equals(name)) {
-                unavailable.put(
+                conflicts.put(
                         name,
-                        "its name collides with the destination's topic '" + colliding
-                                + "', because Kafka does not distinguish '.' from '_'; exclude it, or mirror it with another prefix");
+                        new Clauses(
+                                "its name collides with the destination's topic '" + colliding
+                                        + "', because Kafka does not distinguish '.' from '_'",
+                                "exclude it, or mirror it with another prefix"));
             } else if (!Names.isTopic(name)) {
-                unavailable.put(
+                conflicts.put(
                         name,
-                        "with " + names.text() + ", its name on the destination has " + name.length()
-                                + " characters; accepted: 1 to 249, but not . or ..; exclude it, or mirror it with another prefix");
+                        new Clauses(
+                                "with " + names.text() + ", its name on the destination has " + name.length()
+                                        + " characters; accepted: 1 to 249, but not . or ..",
+                                "exclude it, or mirror it with another prefix"));
             } else {
                 continue;
             }
             topics.remove(name);
         }
-        Set<String> conflicts = new HashSet<>(unavailable.keySet());
-        conflicts.removeAll(source.unavailable().keySet());
+        Map<String, String> unavailable = new HashMap<>(source.unavailable());
+        conflicts.forEach((name, why) -> unavailable.put(name, why.joined()));
         return new SourceTopics(source.clusterId(), topics, unavailable, source.notAllowed(), conflicts, copies);
     }
 

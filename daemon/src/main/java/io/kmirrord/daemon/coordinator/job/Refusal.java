@@ -2,16 +2,52 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.view.Clauses;
+import io.kmirrord.statemachine.view.Skipped;
 
 /**
  * Reason why something is not started, or not as the source has it. Immutable.
  *
  * @param text names the bad value, the accepted ones and what to do
  * @param untilDown only nodes cause it that would be exempt if Kafka reported them as down; see {@link DownWait}
+ * @param clauses the parts of the text, for summaries
  */
-public record Refusal(RefusalCode code, String text, boolean untilDown) {
+public record Refusal(RefusalCode code, String text, boolean untilDown, Clauses clauses) {
     public Refusal(RefusalCode code, String text) {
         this(code, text, false);
+    }
+
+    public Refusal(RefusalCode code, String text, boolean untilDown) {
+        this(code, text, untilDown, new Clauses(text, ""));
+    }
+
+    /** Returns a reason that reads "topic 'NAME' PREDICATE". */
+    public static Refusal topic(RefusalCode code, String name, String predicate) {
+        return new Refusal(code, "topic '" + name + "' " + predicate, false, new Clauses(predicate, ""));
+    }
+
+    /** Returns a reason that reads "topic 'NAME': FACT; ADVICE". The advice can be empty. */
+    public static Refusal about(RefusalCode code, String name, Clauses clauses) {
+        return new Refusal(code, "topic '" + name + "': " + clauses.joined(), false, clauses);
+    }
+
+    /** Appends the advice after a semicolon. */
+    public Refusal advising(String clause) {
+        return advising("; ", clause);
+    }
+
+    /** Appends the advice after a separator. */
+    public Refusal advising(String separator, String advice) {
+        return new Refusal(code, text + separator + advice, untilDown, new Clauses(clauses.fact(), advice));
+    }
+
+    public Refusal withCode(RefusalCode other) {
+        return new Refusal(other, text, untilDown, clauses);
+    }
+
+    /** Returns the item of a report. The text of a topic's item must name the topic. */
+    public Skipped skipped(String kind, String name) {
+        return new Skipped(kind, name, code.name(), text, null, clauses);
     }
 
     /** Returns whether the cause may end soon, so that a check before the next interval is useful. */

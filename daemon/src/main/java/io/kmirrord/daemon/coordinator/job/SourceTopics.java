@@ -8,6 +8,7 @@ import io.kmirrord.daemon.source.SourceViews;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,20 +33,20 @@ public record SourceTopics(
         Map<String, SourceTopic> topics,
         Map<String, String> unavailable,
         Set<String> notAllowed,
-        Set<String> conflicts,
+        Map<String, Clauses> conflicts,
         Map<String, String> copies) {
 
     public SourceTopics {
         topics = Map.copyOf(topics);
         unavailable = Map.copyOf(unavailable);
         notAllowed = Set.copyOf(notAllowed);
-        conflicts = Set.copyOf(conflicts);
+        conflicts = Map.copyOf(conflicts);
         copies = Map.copyOf(copies);
     }
 
     /** Returns the code for a topic that is not in {@link #topics}. */
     public RefusalCode code(String topic) {
-        if (conflicts.contains(topic)) {
+        if (conflicts.containsKey(topic)) {
             return RefusalCode.NAME_CONFLICT;
         }
         return notAllowed.contains(topic) ? RefusalCode.TOPIC_NOT_ALLOWED : RefusalCode.NO_TOPIC;
@@ -104,6 +105,6 @@ public record SourceTopics(
                 notAllowed.add(topic);
             }
         }
-        return new SourceTopics(answer.clusterId(), topics, unavailable, notAllowed, Set.of(), Map.of());
+        return new SourceTopics(answer.clusterId(), topics, unavailable, notAllowed, Map.of(), Map.of());
     }
 }

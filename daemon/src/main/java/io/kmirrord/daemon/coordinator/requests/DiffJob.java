@@ -20,6 +20,7 @@ import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
 import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -80,7 +81,7 @@ public record DiffJob(
                 SourceTopics.of(read.value()).mirroredBy(facts.mirror().own());
         if (known != null && !known.equals(topics.clusterId())) {
             return DiffOutcome.refused(
-                    "OTHER_CLUSTER",
+                    ComparisonCode.OTHER_CLUSTER.name(),
                     "the source reports cluster id " + topics.clusterId() + "; expected: " + known + ". Correct "
                             + SourceSettings.WHERE);
         }

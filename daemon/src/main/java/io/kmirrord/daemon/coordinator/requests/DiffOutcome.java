@@ -5,6 +5,7 @@ import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.diff.DiffAnswer;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import java.time.Duration;
 import java.util.Map;
@@ -35,12 +36,12 @@ final class DiffOutcome {
      */
     static Outcome noSource(@Nullable Throwable problem, Duration waited) {
         if (problem instanceof TimeoutException) {
-            return refused("UNREACHABLE", "no response within " + waited.toMillis() + " ms");
+            return refused(ComparisonCode.UNREACHABLE.name(), "no response within " + waited.toMillis() + " ms");
         }
         Failure failure = PartitionFailures.of(problem == null ? new IllegalStateException("no answer") : problem);
         String code = switch (failure.code()) {
-            case SOURCE_UNREACHABLE -> "UNREACHABLE";
-            case SOURCE_UNAUTHORIZED, SOURCE_UNAUTHENTICATED -> "DENIED";
+            case SOURCE_UNREACHABLE -> ComparisonCode.UNREACHABLE.name();
+            case SOURCE_UNAUTHORIZED, SOURCE_UNAUTHENTICATED -> ComparisonCode.DENIED.name();
             default -> failure.code().name();
         };
         return refused(code, failure.detail());

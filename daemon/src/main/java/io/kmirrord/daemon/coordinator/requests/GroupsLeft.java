@@ -5,6 +5,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
+import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PartitionMaps;
@@ -111,9 +112,10 @@ final class GroupsLeft {
                 offsets.find(calls.state(), scope, ends.keySet()).forEach(left -> deleted(left, offsets.type()));
             }
         } catch (NoAnswerException e) {
-            obstacles.add(Obstacle.passing("group offsets cannot be synced or compared: " + e.getMessage()));
+            obstacles.add(Obstacle.passing(
+                    Cause.NOT_CHECKED, "group offsets cannot be synced or compared: " + e.getMessage()));
         } catch (SettingsException | IllegalArgumentException e) {
-            obstacles.add(Obstacle.lasting("the mirror's settings are invalid: " + e.getMessage()));
+            obstacles.add(Obstacle.lasting(Cause.BAD_SETTINGS, "the mirror's settings are invalid: " + e.getMessage()));
         }
     }
 
@@ -136,10 +138,11 @@ final class GroupsLeft {
             if (one.reason().equals(SyncReason.GROUP_CONFIGS_VANISHED.name())) {
                 notes.add(text);
             } else if (!COMPARED.contains(one.kind())) {
-                obstacles.add(one.reason().equals(UNREADABLE) ? Obstacle.passing(text) : Obstacle.lasting(text));
+                obstacles.add(
+                        one.reason().equals(UNREADABLE) ? Obstacle.passing(one, text) : Obstacle.lasting(one, text));
             } else if (one.kind().equals("group") && one.reason().equals(UNREADABLE)) {
                 // The source no longer lists a group that our principal may not describe, so only the sync knows it.
-                obstacles.add(Obstacle.passing(text));
+                obstacles.add(Obstacle.passing(one, text));
             } else if (ONLY_REPORTED.contains(one.reason())) {
                 notes.add(text);
             } else if (one.kind().equals("group")) {
@@ -158,7 +161,7 @@ final class GroupsLeft {
         if (rule == Rule.SWITCHED || (!left.synced() && reason == null)) {
             notes.add(text + ", which are kept" + remedy);
         } else {
-            behind(text + (reason == null ? "" : ": " + reason) + remedy);
+            behind(Cause.GROUP_OFFSETS_DELETED, text + (reason == null ? "" : ": " + reason) + remedy);
         }
     }
 
@@ -175,12 +178,15 @@ final class GroupsLeft {
         });
         theirs.list()
                 .problems()
-                .forEach(why -> obstacles.add(Obstacle.passing("the source's list of groups is incomplete: " + why)));
+                .forEach(why -> obstacles.add(
+                        Obstacle.passing(Cause.GROUPS_UNLISTED, "the source's list of groups is incomplete: " + why)));
         theirs.list()
                 .hidden()
                 .forEach(entry -> obstacles.add(Obstacle.lasting(
+                        Cause.GROUPS_HIDDEN,
                         "groups " + entry + ": " + GroupList.HIDDEN + "; " + GroupList.HIDDEN_REMEDY)));
-        new TreeMap<>(theirs.offsets().failed()).forEach((group, why) -> unreadable(group, "the source", why));
+        new TreeMap<>(theirs.offsets().failed())
+                .forEach((group, why) -> unreadable(Cause.GROUP_UNREAD_ON_SOURCE, group, "the source", why));
         if (groups.isEmpty()) {
             return;
         }
@@ -195,7 +201,7 @@ final class GroupsLeft {
             if (local.groups().get(group) == GroupList.Kind.ACTIVE) {
                 active(group, theirs.list().groups().get(group) == GroupList.Kind.ACTIVE || isBehind(source, synced));
             } else if (why != null) {
-                unreadable(group, "the destination", why);
+                unreadable(Cause.GROUP_UNREAD_ON_DESTINATION, group, "the destination", why);
             } else {
                 compare(group, source, synced).ifPresent(text -> ahead.put(group, text));
             }
@@ -229,6 +235,7 @@ final class GroupsLeft {
     private void ahead(String text) {
         if (rule == Rule.SWITCHING) {
             obstacles.add(Obstacle.passing(
+                    Cause.GROUP_AHEAD,
                     text + ", so it would skip records (reset it on the destination, or pass --confirm-consumers)"));
         } else if (rule != Rule.SWITCHED) {
             notes.add(text + ", which is kept");
@@ -239,7 +246,7 @@ final class GroupsLeft {
     private void active(String group, boolean rereads) {
         String text = "group " + group + " has active members on the destination, which commit their own offsets";
         if (rule == Rule.SWITCHING && rereads) {
-            obstacles.add(Obstacle.passing(text + " (stop them, or pass --confirm-consumers)"));
+            obstacles.add(Obstacle.passing(Cause.GROUP_ACTIVE, text + " (stop them, or pass --confirm-consumers)"));
         } else if (rule != Rule.SWITCHED) {
             notes.add(text);
         }
@@ -256,16 +263,17 @@ final class GroupsLeft {
         return ours == null || ours.offset() < Math.min(theirs, ends.getOrDefault(partition, theirs));
     }
 
-    private void behind(String text) {
+    private void behind(Cause cause, String text) {
         switch (rule) {
-            case PROMOTED -> obstacles.add(Obstacle.lasting(text));
+            case PROMOTED -> obstacles.add(Obstacle.lasting(cause, text));
             case SWITCHED -> notes.add(text + ", so it may read records again");
-            default -> obstacles.add(Obstacle.passing(text));
+            default -> obstacles.add(Obstacle.passing(cause, text));
         }
     }
 
-    private void unreadable(String group, String side, String why) {
-        obstacles.add(Obstacle.passing("group " + group + ": its offsets cannot be read on " + side + ": " + why));
+    private void unreadable(Cause cause, String group, String side, String why) {
+        obstacles.add(
+                Obstacle.passing(cause, "group " + group + ": its offsets cannot be read on " + side + ": " + why));
     }
 
     /** Reports the first partition in which a group is behind; otherwise describes the first in which it is ahead. */
@@ -283,7 +291,9 @@ final class GroupsLeft {
             String text = "group " + group + " has offset " + theirs + " in " + partition + " on the source and "
                     + (ours == null ? "none" : ours.offset()) + " on the destination";
             if (ours == null || isBehind(partition, theirs, ours)) {
-                behind(text + (reasons.containsKey(group) ? ": " + reasons.get(group) : ""));
+                behind(
+                        reasons.containsKey(group) ? Cause.GROUP_NOT_SYNCED : Cause.GROUP_BEHIND,
+                        text + (reasons.containsKey(group) ? ": " + reasons.get(group) : ""));
                 return Optional.empty();
             }
             ahead = ahead == null && isAhead(partition, theirs, ours.offset()) ? text : ahead;

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
+import io.kmirrord.statemachine.view.ObstacleLines;
+import io.kmirrord.statemachine.view.Skipped;
 import java.util.List;
 
 /**
  * Something that a promotion would leave behind, or has left behind. Immutable.
  *
+ * @param cause see {@link ObstacleLines.Line}
  * @param text a clause for operators that names the topic, partition or group
  */
-record Obstacle(Kind kind, String text) {
+record Obstacle(Kind kind, String cause, String text) {
     /** In the order in which they are reported. */
     enum Kind {
         /** A topic of the mirror is paused. */
@@ -21,12 +24,45 @@ record Obstacle(Kind kind, String text) {
         PASSING
     }
 
-    static Obstacle lasting(String text) {
-        return new Obstacle(Kind.LASTING, text);
+    /** The causes that are not the reason of a skipped item. A summary has one line for each. */
+    enum Cause {
+        NOT_CHECKED,
+        BAD_SETTINGS,
+        NOT_QUIET,
+        TOPIC_PAUSED,
+        TOPIC_RESTARTED,
+        SOURCE_UNREAD,
+        PARTITION_STARTING,
+        NO_POSITION,
+        LAG_UNKNOWN,
+        BEHIND,
+        LONGER,
+        OPEN_TRANSACTION,
+        GROUPS_UNLISTED,
+        GROUPS_HIDDEN,
+        GROUP_UNREAD_ON_SOURCE,
+        GROUP_UNREAD_ON_DESTINATION,
+        GROUP_ACTIVE,
+        GROUP_AHEAD,
+        GROUP_BEHIND,
+        GROUP_NOT_SYNCED,
+        GROUP_OFFSETS_DELETED
     }
 
-    static Obstacle passing(String text) {
-        return new Obstacle(Kind.PASSING, text);
+    static Obstacle lasting(Cause cause, String text) {
+        return new Obstacle(Kind.LASTING, cause.name(), text);
+    }
+
+    static Obstacle lasting(Skipped item, String text) {
+        return new Obstacle(Kind.LASTING, ObstacleLines.cause(item.kind(), item.reason()), text);
+    }
+
+    static Obstacle passing(Cause cause, String text) {
+        return new Obstacle(Kind.PASSING, cause.name(), text);
+    }
+
+    static Obstacle passing(Skipped item, String text) {
+        return new Obstacle(Kind.PASSING, ObstacleLines.cause(item.kind(), item.reason()), text);
     }
 
     /** Returns whether waiting cannot remove all of them. */

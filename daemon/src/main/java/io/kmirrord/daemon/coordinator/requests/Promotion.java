@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.requests;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
@@ -101,7 +102,7 @@ public final class Promotion extends RepeatedCheck.Check {
             if (names.contains(name) && !SyncReason.isProblem(one.reason())) {
                 notes.add(name + " " + one.text());
             } else if (names.contains(name) && !request.assessed()) {
-                found.add(Obstacle.lasting(name + " " + one.text()));
+                found.add(Obstacle.lasting(one, name + " " + one.text()));
             }
         }
     }
@@ -113,9 +114,10 @@ public final class Promotion extends RepeatedCheck.Check {
         if (quiet.elapsed()) {
             lastWrites = "";
         } else if (!lastWrites.isEmpty()) {
-            found.add(0, Obstacle.passing(lastWrites));
+            found.add(0, Obstacle.passing(Cause.NOT_QUIET, lastWrites));
         } else if (found.isEmpty()) {
-            found.add(Obstacle.passing("the quiet period of " + request.quietMs() + " ms has not elapsed"));
+            found.add(Obstacle.passing(
+                    Cause.NOT_QUIET, "the quiet period of " + request.quietMs() + " ms has not elapsed"));
         }
     }
 

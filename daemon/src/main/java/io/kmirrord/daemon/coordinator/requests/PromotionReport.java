@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.requests;
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.ObstacleLines;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
@@ -50,23 +51,21 @@ final class PromotionReport {
         List<Obstacle> sorted =
                 obstacles.stream().sorted(Comparator.comparing(Obstacle::kind)).toList();
         List<String> texts = sorted.stream().map(Obstacle::text).toList();
-        Obstacle.Kind worst = sorted.get(0).kind();
-        boolean unfit = worst == Obstacle.Kind.NOT_MIRRORED || worst == Obstacle.Kind.NOT_MIRRORING;
+        ComparisonCode code = switch (sorted.get(0).kind()) {
+            case NOT_MIRRORED -> ComparisonCode.NOT_MIRRORED;
+            case NOT_MIRRORING -> ComparisonCode.NOT_MIRRORING;
+            case LASTING, PASSING -> ComparisonCode.LAG;
+        };
         String found = joined(texts, IN_MESSAGE, "; ");
-        String message = unfit
+        String message = code != ComparisonCode.LAG
                 ? "partitions that are not replicating cannot catch up: " + found
                         + ". Run mirrorctl recover or mirrorctl resume first, or omit their topics with --topics"
                 : (timedOut ? "timed out: " : "") + found;
+        List<ObstacleLines.Line> lines = sorted.stream()
+                .map(one -> new ObstacleLines.Line(one.cause(), line(one.text())))
+                .toList();
         return new Outcome(
-                false,
-                message,
-                -1,
-                0,
-                Map.of(
-                        "code",
-                        unfit ? worst.name() : "LAG",
-                        PromotionCheck.LEFT_BEHIND,
-                        joined(ObstacleLines.ranked(texts, IN_DETAILS), IN_DETAILS, "\n")));
+                false, message, -1, 0, ObstacleLines.ranked(lines, IN_DETAILS).details(code));
     }
 
     /**
@@ -85,11 +84,12 @@ final class PromotionReport {
     }
 
     private static String joined(List<String> texts, int most, String separator) {
-        String first = texts.stream()
-                .limit(most)
-                .map(Printable::line)
-                .map(text -> text.length() > LINE_CHARS ? text.substring(0, LINE_CHARS) + "..." : text)
-                .collect(Collectors.joining(separator));
+        String first = texts.stream().limit(most).map(PromotionReport::line).collect(Collectors.joining(separator));
         return texts.size() > most ? first + separator + "and " + (texts.size() - most) + " more" : first;
+    }
+
+    private static String line(String text) {
+        String line = Printable.line(text);
+        return line.length() > LINE_CHARS ? line.substring(0, LINE_CHARS) + "..." : line;
     }
 }

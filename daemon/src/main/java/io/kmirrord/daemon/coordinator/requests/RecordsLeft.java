@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.requests;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.statemachine.Desired;
@@ -145,7 +146,8 @@ record RecordsLeft(
         SourceSurvey.Topic topic = topic(name);
         DesiredTopic desired = own.get(name);
         if (desired != null && desired.state() == Desired.PAUSED) {
-            return List.of(new Obstacle(Obstacle.Kind.NOT_MIRRORED, name + " has the desired state PAUSED"));
+            return List.of(new Obstacle(
+                    Obstacle.Kind.NOT_MIRRORED, Cause.TOPIC_PAUSED.name(), name + " has the desired state PAUSED"));
         }
         // A widened topic has all records of the source. It is a finding, which the operator can accept.
         if (desired == null
@@ -156,12 +158,13 @@ record RecordsLeft(
         }
         boolean stopped = desired.state() == Desired.STOPPED;
         if (!stopped && stoppedMs != DaemonRequest.PromotionCheck.BEFORE_STOP) {
-            return List.of(
-                    Obstacle.lasting("topic '" + name + "' was started during the promotion and is still mirrored"));
+            return List.of(Obstacle.lasting(
+                    Cause.TOPIC_RESTARTED,
+                    "topic '" + name + "' was started during the promotion and is still mirrored"));
         }
         List<Obstacle> obstacles = new ArrayList<>();
         if (!topic.unread().isEmpty()) {
-            obstacles.add(Obstacle.passing(topic.unread()));
+            obstacles.add(Obstacle.passing(Cause.SOURCE_UNREAD, topic.unread()));
         }
         for (int number = 0; number < topic.partitions().size(); number++) {
             TopicPartition partition = new TopicPartition(name, number);
@@ -178,15 +181,13 @@ record RecordsLeft(
                                 .toList(),
                         survey.atMs())
                 .lowerBound();
-        String named =
-                why.text().contains("'" + why.name() + "'") ? why.text() : "topic '" + why.name() + "': " + why.text();
-        String text = named
+        String text = why.text()
                 + (unmirrored && offsets > 0 ? " (at least " + Plural.of(offsets, "offset") + " on the source)" : "");
         boolean passes = why.reason().equals(SourceSurvey.DISCOVERY_PENDING)
                 || RefusalCode.of(why.reason())
                         .filter(code -> new Refusal(code, text).passes())
                         .isPresent();
-        return passes ? Obstacle.passing(text) : Obstacle.lasting(text);
+        return passes ? Obstacle.passing(why, text) : Obstacle.lasting(why, text);
     }
 
     private SourceEnd end(SourceSurvey.Partition offsets) {
@@ -196,12 +197,13 @@ record RecordsLeft(
     private Optional<Obstacle> mirroring(TopicPartition partition, SourceSurvey.Partition offsets) {
         Recorded recorded = states.get(partition);
         if (recorded != null && UNFIT.contains(recorded.state())) {
-            return Optional.of(new Obstacle(Obstacle.Kind.NOT_MIRRORING, partition + " is " + recorded.state()));
+            return Optional.of(new Obstacle(
+                    Obstacle.Kind.NOT_MIRRORING, recorded.state().name(), partition + " is " + recorded.state()));
         }
         if (recorded == null || recorded.state() != StateName.MIRRORING) {
-            return Optional.of(Obstacle.passing(partition + " is not MIRRORING yet"));
+            return Optional.of(Obstacle.passing(Cause.PARTITION_STARTING, partition + " is not MIRRORING yet"));
         }
-        return compare(partition, offsets, offsets.destinationEnd()).map(Obstacle::passing);
+        return compare(partition, offsets, offsets.destinationEnd());
     }
 
     /** The destination's end offset now includes the mark and client writes, so the LMO is compared. */
@@ -209,35 +211,42 @@ record RecordsLeft(
         Recorded recorded = states.get(partition);
         Position position = recorded == null ? null : recorded.position();
         if (position == null || !position.isKnown()) {
-            return Optional.of(Obstacle.lasting(partition
-                    + " exists on the source, but no replicated offset is recorded for it in the stopped topic"));
+            return Optional.of(
+                    Obstacle.lasting(
+                            Cause.NO_POSITION,
+                            partition
+                                    + " exists on the source, but no replicated offset is recorded for it in the stopped topic"));
         }
         String earlier = wasStoppedEarlier(partition.topic()) ? ", and its topic was stopped earlier" : "";
         return compare(partition, offsets, position.lmo())
-                .map(text -> offsets.highWatermark() == SourceSurvey.UNKNOWN
-                        ? Obstacle.passing(text)
-                        : Obstacle.lasting(text + earlier));
+                .map(found -> offsets.highWatermark() == SourceSurvey.UNKNOWN
+                        ? found
+                        : new Obstacle(Obstacle.Kind.LASTING, found.cause(), found.text() + earlier));
     }
 
-    private Optional<String> compare(TopicPartition partition, SourceSurvey.Partition offsets, long destinationEnd) {
+    private Optional<Obstacle> compare(TopicPartition partition, SourceSurvey.Partition offsets, long destinationEnd) {
         Recorded recorded = states.get(partition);
         Quantity lag = Loss.lag(
                 end(offsets),
                 destinationEnd < 0 ? destinationEnd : gaps(partition).reached(destinationEnd),
                 recorded == null ? OffsetGaps.NONE : recorded.memory().offsetGaps());
         if (lag instanceof Quantity.Unknown unknown) {
-            return Optional.of(partition + " cannot be compared: " + unknown.reason());
+            return Optional.of(
+                    Obstacle.passing(Cause.LAG_UNKNOWN, partition + " cannot be compared: " + unknown.reason()));
         }
         if (lag.lowerBound() > 0) {
-            return Optional.of(partition + " is " + Plural.of(lag.lowerBound(), "offset") + " behind the source");
+            return Optional.of(Obstacle.passing(
+                    Cause.BEHIND, partition + " is " + Plural.of(lag.lowerBound(), "offset") + " behind the source"));
         }
         if (!lag.isExactlyZero()) {
-            return Optional.of(partition + " is longer on the destination than on the source");
+            return Optional.of(
+                    Obstacle.passing(Cause.LONGER, partition + " is longer on the destination than on the source"));
         }
         // The stop aborts an open transaction on the destination, although it can still commit on the source.
         return offsets.lastStable() == offsets.highWatermark()
                 ? Optional.empty()
-                : Optional.of(
-                        partition + " has an open transaction on the source, from offset " + offsets.lastStable());
+                : Optional.of(Obstacle.passing(
+                        Cause.OPEN_TRANSACTION,
+                        partition + " has an open transaction on the source, from offset " + offsets.lastStable()));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
 import org.apache.kafka.common.errors.RetriableException;
@@ -20,7 +21,7 @@ final class RejectedException extends RuntimeException {
     /** Returns the failure of a request to the source. */
     static RejectedException ofSource(@Nullable Throwable problem, Duration waited) {
         if (problem instanceof RetriableException) {
-            return new RejectedException("UNREACHABLE", String.valueOf(problem.getMessage()));
+            return new RejectedException(ComparisonCode.UNREACHABLE.name(), String.valueOf(problem.getMessage()));
         }
         RecordValue.Outcome outcome = DiffOutcome.noSource(problem, waited);
         return new RejectedException(outcome.details().getOrDefault("code", ""), outcome.message());

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -30,7 +31,8 @@ public final class RepeatedCheck {
     private final long expiresMs;
     private final Check check;
 
-    private List<Obstacle> obstacles = List.of(Obstacle.passing("the source has not been checked yet"));
+    private List<Obstacle> obstacles =
+            List.of(Obstacle.passing(Cause.NOT_CHECKED, "the source has not been checked yet"));
     /** Of the last check that read the source. */
     private List<Obstacle> found = List.of();
 
@@ -102,7 +104,7 @@ public final class RepeatedCheck {
 
     /** The last check before the timeout has little time and can fail by that alone, so earlier findings are kept. */
     private void failed(String why) {
-        obstacles =
-                Stream.concat(Stream.of(Obstacle.passing(why)), found.stream()).toList();
+        obstacles = Stream.concat(Stream.of(Obstacle.passing(Cause.NOT_CHECKED, why)), found.stream())
+                .toList();
     }
 }

@@ -14,6 +14,7 @@ import io.kmirrord.daemon.sync.groups.LogRanges;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -144,29 +145,30 @@ final class SurveyedTopics {
                     source.notAllowed().contains(name) ? RefusalCode.TOPIC_NOT_ALLOWED : RefusalCode.NO_TOPIC;
             String why = source.unavailable()
                     .getOrDefault(name, "it was deleted, or the mirror's principal lacks DESCRIBE on it");
-            return skipped(name, code.name(), "cannot be read on the source: " + why);
+            return skipped(name, code.name(), "cannot be read on the source: " + why, "");
         }
         return own == null ? notStarted(name) : null;
     }
 
     private Skipped notStarted(String name) {
         if (!discovered) {
-            return skipped(name, SourceSurvey.DISCOVERY_PENDING, "has not been handled by discovery yet");
+            return skipped(name, SourceSurvey.DISCOVERY_PENDING, "has not been handled by discovery yet", "");
         }
         return ofMirror == null
                 ? skipped(
                         name,
                         SourceSurvey.NOT_STARTED,
-                        "matches the mirror but was never started; run `mirrorctl start " + facts.mirror()
-                                + " --topics " + name + "`, or exclude it")
-                : skipped(name, ofMirror.reason(), "is not started: " + ofMirror.text());
+                        "matches the mirror but was never started",
+                        "run `mirrorctl start " + facts.mirror() + " --topics " + name + "`, or exclude it")
+                : skipped(name, ofMirror.reason(), "is not started: " + ofMirror.text(), "");
     }
 
-    private static Skipped skipped(String name, String reason, String predicate) {
-        return new Skipped("topic", name, reason, "topic '" + name + "' " + predicate);
+    private static Skipped skipped(String name, String reason, String predicate, String advice) {
+        Clauses clauses = new Clauses(predicate, advice);
+        return Skipped.topic(name, reason, "topic '" + name + "' " + clauses.joined(), clauses);
     }
 
     private static Skipped skipped(String name, Refusal why) {
-        return new Skipped("topic", name, why.code().name(), why.text());
+        return why.skipped("topic", name);
     }
 }

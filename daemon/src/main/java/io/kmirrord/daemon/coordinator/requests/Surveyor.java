@@ -17,6 +17,7 @@ import io.kmirrord.daemon.sync.groups.LogRanges;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.HashSet;
@@ -65,7 +66,7 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
         String known = facts().definition().sourceClusterId();
         if (known != null && !known.equals(source.clusterId())) {
             throw new RejectedException(
-                    "OTHER_CLUSTER",
+                    ComparisonCode.OTHER_CLUSTER.name(),
                     "the source reports cluster id " + source.clusterId() + "; expected: " + known + ". Correct "
                             + SourceSettings.WHERE);
         }

@@ -88,10 +88,10 @@ public final class Claims {
     }
 
     private static Refusal alsoClaimed(String topic, String why) {
-        return new Refusal(
+        return Refusal.topic(
                 RefusalCode.ALSO_CLAIMED,
-                "topic '" + topic + "' was claimed by two mirrors concurrently, and this mirror skips it for now: "
-                        + why);
+                topic,
+                "was claimed by two mirrors concurrently, and this mirror skips it for now: " + why);
     }
 
     /**

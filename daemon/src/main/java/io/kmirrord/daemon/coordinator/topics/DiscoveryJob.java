@@ -124,8 +124,7 @@ public final class DiscoveryJob {
                 // and a stopped one until it is excluded.
                 claims.retries().forget(topic);
             } else {
-                notes.topic(
-                        topic, new Refusal(RefusalCode.NOT_CREATED, "topic '" + topic + "' was never created: " + why));
+                notes.topic(topic, Refusal.topic(RefusalCode.NOT_CREATED, topic, "was never created: " + why));
             }
         });
         incomplete = notes.passing() ? incomplete + 1 : 0;
@@ -176,8 +175,7 @@ public final class DiscoveryJob {
             notes.topic(
                     topic,
                     former != null && why.code() == RefusalCode.EXISTS_AT_DESTINATION
-                            ? new Refusal(
-                                    why.code(), TopicIdentity.recreated(former).text())
+                            ? TopicIdentity.recreated(former).withCode(why.code())
                             : why);
         });
         return new DiscoveryWrites(calls, claims, notes, facts, settings, plan).run();

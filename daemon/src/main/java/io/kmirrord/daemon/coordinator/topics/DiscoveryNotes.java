@@ -51,8 +51,8 @@ final class DiscoveryNotes {
     /** Returns all of it in order, and logs what was not logged yet. */
     List<Skipped> end() {
         List<Skipped> skipped = new ArrayList<>();
-        whole.values().forEach(why -> skipped.add(skipped("mirror", mirror, why)));
-        topics.forEach((topic, why) -> skipped.add(skipped("topic", topic, why)));
+        whole.values().forEach(why -> skipped.add(why.skipped("mirror", mirror)));
+        topics.forEach((topic, why) -> skipped.add(why.skipped("topic", topic)));
         skipped.sort(Comparator.comparing(Skipped::name).thenComparing(Skipped::reason));
         Map<String, String> now = new HashMap<>();
         for (Skipped one : skipped) {
@@ -64,9 +64,5 @@ final class DiscoveryNotes {
         }
         logged = now;
         return skipped;
-    }
-
-    private static Skipped skipped(String kind, String name, Refusal why) {
-        return new Skipped(kind, name, why.code().name(), why.text());
     }
 }

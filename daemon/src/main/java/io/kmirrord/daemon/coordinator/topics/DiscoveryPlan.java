@@ -145,33 +145,37 @@ record DiscoveryPlan(
 
     /** Kafka's list of topics leaves out those that may not be described. */
     private static Refusal notListed(String topic) {
-        return new Refusal(
-                RefusalCode.NO_TOPIC,
-                "topic '" + topic
-                        + "' is not listed by the source: it was deleted, or the mirror's principal lacks DESCRIBE on"
-                        + " it; grant that permission, or stop the topic");
+        return Refusal.topic(
+                        RefusalCode.NO_TOPIC,
+                        topic,
+                        "is not listed by the source: it was deleted, or the mirror's principal lacks DESCRIBE on"
+                                + " it")
+                .advising("grant that permission, or stop the topic");
     }
 
     private static Refusal paused(String mirror, String topic) {
-        return new Refusal(
-                RefusalCode.NOT_STARTED,
-                "topic '" + topic
-                        + "' is new on the source, and does not start while the mirror is paused; run `mirrorctl resume "
-                        + mirror + "`, or exclude it");
+        return Refusal.topic(
+                        RefusalCode.NOT_STARTED,
+                        topic,
+                        "is new on the source, and does not start while the mirror is paused")
+                .advising("run `mirrorctl resume " + mirror + "`, or exclude it");
     }
 
     private static Refusal narrower(SourceTopic topic, DestinationAccess.Topic there) {
-        return new Refusal(
-                RefusalCode.PARTITIONS_NOT_ADDED,
-                "topic '" + topic.name() + "' has " + topic.partitions().size() + " partitions on the source and "
-                        + there.partitions().size() + " on the destination, because it is paused; resume it");
+        return Refusal.topic(
+                        RefusalCode.PARTITIONS_NOT_ADDED,
+                        topic.name(),
+                        "has " + topic.partitions().size() + " partitions on the source and "
+                                + there.partitions().size() + " on the destination, because it is paused")
+                .advising("resume it");
     }
 
     /** Mirroring over local data is for an operator to ask for. */
     private static Refusal existsHere(String topic) {
-        return new Refusal(
-                RefusalCode.EXISTS_AT_DESTINATION,
-                "topic '" + topic
-                        + "' exists on the destination and was never part of the mirror; start it by name, or exclude it");
+        return Refusal.topic(
+                        RefusalCode.EXISTS_AT_DESTINATION,
+                        topic,
+                        "exists on the destination and was never part of the mirror")
+                .advising("start it by name, or exclude it");
     }
 }

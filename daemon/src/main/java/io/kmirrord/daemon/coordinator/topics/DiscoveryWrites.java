@@ -13,6 +13,7 @@ import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.DaemonsPrincipal;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
@@ -139,10 +140,13 @@ record DiscoveryWrites(
             } catch (NoAnswerException e) {
                 notes.topic(
                         topic,
-                        new Refusal(
+                        Refusal.about(
                                 RefusalCode.PARTITIONS_NOT_ADDED,
-                                "cannot increase the partition count to " + partitions + ": "
-                                        + DaemonsPrincipal.refusal(e.reason(), "ALTER on topic " + topic)));
+                                topic,
+                                new Clauses(
+                                        "cannot increase the partition count to " + partitions + ": "
+                                                + DaemonsPrincipal.refusal(e.reason(), "ALTER on topic " + topic),
+                                        "")));
             }
         });
         return grown;
@@ -159,7 +163,8 @@ record DiscoveryWrites(
         SourceConfigs configs =
                 SourceConfigs.read(calls, settings.configs(), all).withReplicas(calls, facts.definition());
         configs.failed()
-                .forEach((topic, why) -> notes.topic(topic, new Refusal(RefusalCode.SOURCE_CONFIGS_UNREADABLE, why)));
+                .forEach((topic, why) -> notes.topic(
+                        topic, Refusal.about(RefusalCode.SOURCE_CONFIGS_UNREADABLE, topic, new Clauses(why, ""))));
         long now = calls.nowMs();
         long generation = Math.max(now, facts.highestGeneration() + 1);
         DaemonRequest.StartRequest found = new DaemonRequest.StartRequest(

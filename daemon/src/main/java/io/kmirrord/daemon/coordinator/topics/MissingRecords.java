@@ -75,9 +75,7 @@ final class MissingRecords {
             LOG.debug("mirror {}: reporting the missing topics without their offsets", calls.mirror(), e);
         }
         return skipped.stream()
-                .map(one -> one.kind().equals("topic")
-                        ? new Skipped(one.kind(), one.name(), one.reason(), one.text(), counts.get(one.name()))
-                        : one)
+                .map(one -> one.kind().equals("topic") ? one.withOffsets(counts.get(one.name())) : one)
                 .toList();
     }
 }

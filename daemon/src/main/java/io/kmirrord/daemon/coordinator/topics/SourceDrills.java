@@ -48,11 +48,11 @@ public final class SourceDrills {
             if (drilled.contains(topic.id())) {
                 refused.put(
                         name,
-                        new Refusal(
-                                RefusalCode.IN_ANOTHER_MIRROR,
-                                "topic '" + name
-                                        + "' is stopped on the source for a drill of its mirror from this cluster; run"
-                                        + " mirrorctl end-drill on the source"));
+                        Refusal.topic(
+                                        RefusalCode.IN_ANOTHER_MIRROR,
+                                        name,
+                                        "is stopped on the source for a drill of its mirror from this cluster")
+                                .advising("run" + " mirrorctl end-drill on the source"));
             }
         });
         return refused;

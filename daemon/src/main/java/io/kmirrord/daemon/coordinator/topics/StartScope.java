@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -131,24 +132,27 @@ public final class StartScope {
         Map<String, Refusal> missing = new TreeMap<>();
         source.unavailable().forEach((topic, why) -> {
             if (means(topic)) {
-                missing.put(topic, new Refusal(source.code(topic), "topic '" + topic + "': " + why));
+                missing.put(
+                        topic,
+                        Refusal.about(
+                                source.code(topic),
+                                topic,
+                                source.conflicts().getOrDefault(topic, new Clauses(why, ""))));
             }
         });
         for (String name : includes.literals()) {
             if (Names.isInternal(name)) {
                 missing.put(
                         name,
-                        new Refusal(
+                        Refusal.topic(
                                 RefusalCode.INTERNAL_TOPIC,
-                                "topic '" + name
-                                        + "' is internal and cannot be mirrored; accepted: names that do not start with '__'"));
+                                name,
+                                "is internal and cannot be mirrored; accepted: names that do not start with '__'"));
             } else if (excludes.matches(name)) {
                 missing.put(
                         name,
-                        new Refusal(
-                                RefusalCode.NO_TOPIC,
-                                "topic '" + name + "' is excluded by " + excludeTexts
-                                        + "; remove the exclusion with mirrorctl config --remove-exclude"));
+                        Refusal.topic(RefusalCode.NO_TOPIC, name, "is excluded by " + excludeTexts)
+                                .advising("remove the exclusion with mirrorctl config --remove-exclude"));
             } else if (source.copies().containsKey(name)) {
                 missing.put(
                         name,
@@ -158,10 +162,10 @@ public final class StartScope {
             } else if (!source.topics().containsKey(name) && !missing.containsKey(name)) {
                 missing.put(
                         name,
-                        new Refusal(
+                        Refusal.topic(
                                 RefusalCode.NO_TOPIC,
-                                "topic '" + name
-                                        + "' does not exist on the source, or the mirror's principal lacks DESCRIBE on it"));
+                                name,
+                                "does not exist on the source, or the mirror's principal lacks DESCRIBE on it"));
             }
         }
         return missing;

@@ -11,6 +11,7 @@ import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.settings.ConfigSettings;
+import io.kmirrord.statemachine.view.Clauses;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,35 +30,40 @@ final class TopicCheck {
      */
     static @Nullable Refusal of(
             SourceTopic topic, @Nullable String elsewhere, DestinationAccess.@Nullable Topic there) {
-        String name = "topic '" + topic.name() + "'";
+        String name = topic.name();
         if (elsewhere != null) {
-            return new Refusal(
+            return Refusal.about(
                     RefusalCode.IN_ANOTHER_MIRROR,
-                    name + ": " + elsewhere
-                            + "; a topic belongs to one mirror at a time, so stop it in that mirror first");
+                    name,
+                    new Clauses(elsewhere, "a topic belongs to one mirror at a time, so stop it in that mirror first"));
         }
         if (there != null && !there.id().equals(topic.id())) {
-            return new Refusal(
-                    RefusalCode.EXISTS_AT_DESTINATION,
-                    name + " exists on the destination with topic id " + TopicIds.toText(there.id())
-                            + ", but the source topic has id " + TopicIds.toText(topic.id())
-                            + ": they are different topics, and the source topic is not replicated. "
-                            + replacement(topic.name()));
+            return Refusal.topic(
+                            RefusalCode.EXISTS_AT_DESTINATION,
+                            name,
+                            "exists on the destination with topic id " + TopicIds.toText(there.id())
+                                    + ", but the source topic has id " + TopicIds.toText(topic.id())
+                                    + ": they are different topics, and the source topic is not replicated")
+                    .advising(". ", replacement(name));
         }
         Refusal wider = there == null ? null : wider(topic, there);
         if (wider != null) {
             return wider;
         }
         if (topic.highestEpoch() < 0) {
-            return new Refusal(
+            return Refusal.about(
                     RefusalCode.NO_LEADER_EPOCH,
-                    name + ": the source reports no leader epoch for at least one partition; accepted: sources on Kafka"
-                            + " 2.1 or later whose partitions have all had a leader");
+                    name,
+                    new Clauses(
+                            "the source reports no leader epoch for at least one partition; accepted: sources on Kafka"
+                                    + " 2.1 or later whose partitions have all had a leader",
+                            ""));
         }
         if (topic.highestEpoch() > EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY) {
-            return new Refusal(
+            return Refusal.topic(
                     RefusalCode.EPOCH_LIMIT,
-                    name + " has leader epoch " + topic.highestEpoch() + " on the source; accepted: up to "
+                    name,
+                    "has leader epoch " + topic.highestEpoch() + " on the source; accepted: up to "
                             + (EpochBlocks.MAX_MIRRORED - EpochBlocks.RAISE_BY));
         }
         return null;
@@ -68,11 +74,13 @@ final class TopicCheck {
         if (there.partitions().size() <= topic.partitions().size()) {
             return null;
         }
-        return new Refusal(
-                RefusalCode.MORE_PARTITIONS_AT_DESTINATION,
-                "topic '" + topic.name() + "' has " + there.partitions().size() + " partitions on the destination and "
-                        + topic.partitions().size()
-                        + " on the source; partitions cannot be removed: add them on the source, or recreate the topic"
+        return Refusal.topic(
+                        RefusalCode.MORE_PARTITIONS_AT_DESTINATION,
+                        topic.name(),
+                        "has " + there.partitions().size() + " partitions on the destination and "
+                                + topic.partitions().size()
+                                + " on the source")
+                .advising("partitions cannot be removed: add them on the source, or recreate the topic"
                         + " on the destination if its records are not needed");
     }
 
@@ -85,11 +93,13 @@ final class TopicCheck {
 
     /** Only a topic that is not here yet can begin later than at the source: what is here may be followed by a hole. */
     static Refusal withoutHistory(String topic) {
-        return new Refusal(
-                RefusalCode.EXISTS_AT_DESTINATION,
-                "topic '" + topic
-                        + "' exists on the destination, and --from applies only to new topics; start it without --from"
-                        + " to continue replication, or first delete it on the destination if its records are not needed");
+        return Refusal.topic(
+                        RefusalCode.EXISTS_AT_DESTINATION,
+                        topic,
+                        "exists on the destination, and --from applies only to new topics")
+                .advising(
+                        "start it without --from"
+                                + " to continue replication, or first delete it on the destination if its records are not needed");
     }
 
     /** Returns why topics cannot be checked here, by name: whether they exist is not known. */
@@ -98,10 +108,11 @@ final class TopicCheck {
         here.unreadable()
                 .forEach((topic, why) -> refused.put(
                         topic,
-                        new Refusal(
-                                RefusalCode.DESTINATION_UNAUTHORIZED,
-                                "topic '" + topic + "' cannot be described on the destination: " + why
-                                        + "; grant DESCRIBE on it to the daemons' principal, or exclude it")));
+                        Refusal.topic(
+                                        RefusalCode.DESTINATION_UNAUTHORIZED,
+                                        topic,
+                                        "cannot be described on the destination: " + why)
+                                .advising("grant DESCRIBE on it to the daemons' principal, or exclude it")));
         return refused;
     }
 
@@ -113,17 +124,19 @@ final class TopicCheck {
      */
     static @Nullable Refusal of(String topic, ConfigAnswer here, List<Integer> oldNodes) {
         if (!oldNodes.isEmpty() && here.configs() != null && here.configs().isTrue(ConfigSettings.REMOTE_STORAGE)) {
-            return new Refusal(
-                    RefusalCode.REMOTE_STORAGE_AT_DESTINATION,
-                    "topic '" + topic + "' has remote.storage.enable=true on the destination, but "
-                            + TieredSupport.text(oldNodes) + ", or exclude the topic");
+            return Refusal.topic(
+                            RefusalCode.REMOTE_STORAGE_AT_DESTINATION,
+                            topic,
+                            "has remote.storage.enable=true on the destination, but " + TieredSupport.cause(oldNodes))
+                    .advising("upgrade them, or exclude the topic");
         }
         ConfigRefusal refusal = here.refusal();
         return refusal == null || refusal.kind() == ConfigRefusal.Kind.MISSING
                 ? null
                 : new Refusal(
-                        RefusalCode.DESTINATION_UNAUTHORIZED,
-                        "the configs of topic '" + topic + "' cannot be read on the destination: " + refusal.text()
-                                + "; grant DESCRIBE_CONFIGS on it to the daemons' principal");
+                                RefusalCode.DESTINATION_UNAUTHORIZED,
+                                "the configs of topic '" + topic + "' cannot be read on the destination: "
+                                        + refusal.text())
+                        .advising("grant DESCRIBE_CONFIGS on it to the daemons' principal");
     }
 }

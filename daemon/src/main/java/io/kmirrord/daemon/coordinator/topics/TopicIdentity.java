@@ -55,31 +55,35 @@ public final class TopicIdentity {
 
     /** Returns the report of a topic whose name the source has given to another topic. */
     public static Refusal recreated(DesiredTopic own) {
-        return new Refusal(
-                RefusalCode.SOURCE_TOPIC_RECREATED,
-                "topic '" + own.topic()
-                        + "' was deleted and recreated on the source, and the new topic is not replicated; "
-                        + (own.state() == Desired.STOPPED ? "" : "stop it with --topics, then ")
-                        + "exclude it. Only if no application uses the destination's topic and its records are not needed, delete that topic and start it again");
+        return Refusal.topic(
+                        RefusalCode.SOURCE_TOPIC_RECREATED,
+                        own.topic(),
+                        "was deleted and recreated on the source, and the new topic is not replicated")
+                .advising(
+                        (own.state() == Desired.STOPPED ? "" : "stop it with --topics, then ")
+                                + "exclude it. Only if no application uses the destination's topic and its records are not needed, delete that topic and start it again");
     }
 
     static Refusal deleted(String topic, boolean stopped) {
-        return new Refusal(
-                RefusalCode.DELETED_AT_DESTINATION,
-                "topic '" + topic
-                        + (stopped
-                                ? "' is stopped and exists only on the source; start it with --topics to replicate it from scratch, or exclude it"
-                                : "' was deleted on the destination and is not recreated automatically; stop it, then start it, both with --topics,"
-                                        + " to replicate it from scratch"));
+        return stopped
+                ? Refusal.topic(RefusalCode.DELETED_AT_DESTINATION, topic, "is stopped and exists only on the source")
+                        .advising("start it with --topics to replicate it from scratch, or exclude it")
+                : Refusal.topic(
+                                RefusalCode.DELETED_AT_DESTINATION,
+                                topic,
+                                "was deleted on the destination and is not recreated automatically")
+                        .advising("stop it, then start it, both with --topics, to replicate it from scratch");
     }
 
     private static Refusal replaced(String topic, boolean stopped) {
-        return new Refusal(
-                RefusalCode.EXISTS_AT_DESTINATION,
-                "topic '" + topic + "' was deleted on the destination, and another topic now has its name"
-                        + (stopped
-                                ? "; exclude it, or see what mirrorctl start --topics " + topic
+        return Refusal.topic(
+                        RefusalCode.EXISTS_AT_DESTINATION,
+                        topic,
+                        "was deleted on the destination, and another topic now has its name")
+                .advising(
+                        stopped
+                                ? "exclude it, or see what mirrorctl start --topics " + topic
                                         + " --dry-run reports if its applications use the source"
-                                : "; stop it in this mirror with --topics. " + TopicCheck.replacement(topic)));
+                                : "stop it in this mirror with --topics. " + TopicCheck.replacement(topic));
     }
 }

@@ -13,6 +13,7 @@ import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.daemon.sync.groups.RetainedRecords;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.HashMap;
 import java.util.List;
@@ -91,21 +92,21 @@ record SourceOnlyRecords(MirrorCalls calls) {
 
     private Skipped item(String topic, long offsets, boolean unintended) {
         String count = "has " + Plural.of(offsets, "older offset") + " that only the source has";
+        String fact = count
+                + (unintended
+                        ? ": an undeclared retention on the destination deleted them"
+                        : ", below the destination's log start offset");
+        Clauses summary = new Clauses(fact, "");
         return unintended
-                ? new Skipped(
-                        "topic",
+                ? Skipped.topic(
                         topic,
                         SyncReason.HISTORY_DELETED.name(),
-                        count
-                                + ": an undeclared retention on the destination deleted them. To keep them, raise the retention (see"
+                        fact + ". To keep them, raise the retention (see"
                                 + " `mirrorctl diff " + calls.mirror()
                                 + " --only configs`) and replicate the topic from scratch; to"
                                 + " accept the loss, move it with --accept HISTORY_DELETED. Declaring the retention with"
-                                + " topic.config.KEY shortens every topic of the mirror immediately")
-                : new Skipped(
-                        "topic",
-                        topic,
-                        SyncReason.OLDER_ON_SOURCE.name(),
-                        count + ", below the destination's log start offset");
+                                + " topic.config.KEY shortens every topic of the mirror immediately",
+                        summary)
+                : Skipped.topic(topic, SyncReason.OLDER_ON_SOURCE.name(), fact, summary);
     }
 }

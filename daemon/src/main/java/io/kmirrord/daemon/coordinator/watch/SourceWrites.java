@@ -18,7 +18,6 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.FindingCode;
-import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateView;
@@ -141,11 +140,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
                 .filter(topic -> !existing.containsKey(
                         Objects.requireNonNull(source.topics().get(topic.topic()))
                                 .id()))
-                .map(topic -> new Skipped(
-                        "topic",
-                        topic.topic(),
-                        SyncReason.SOURCE_TOPIC_RECREATED.name(),
-                        TopicIdentity.recreated(topic).text()))
+                .map(topic -> TopicIdentity.recreated(topic).skipped("topic", topic.topic()))
                 .toList();
     }
 

@@ -23,9 +23,13 @@ final class GroupsLeftTest {
                 new Skipped("group", "job", "STREAMS_TOPICS_PREFIXED", "has a renamed changelog")));
         assertThat(groups.obstacles())
                 .containsExactly(
-                        Obstacle.lasting("groups .*: can be hidden"),
-                        Obstacle.passing("coordinator the source: has no leader"),
-                        Obstacle.lasting("group config g: was rejected"));
+                        new Obstacle(Obstacle.Kind.LASTING, "groups SOURCE_UNAUTHORIZED", "groups .*: can be hidden"),
+                        new Obstacle(
+                                Obstacle.Kind.PASSING,
+                                "coordinator UNREADABLE",
+                                "coordinator the source: has no leader"),
+                        new Obstacle(
+                                Obstacle.Kind.LASTING, "group config INVALID_VALUE", "group config g: was rejected"));
         assertThat(groups.notes())
                 .containsExactly("group app: lacks its changelog", "group job: has a renamed changelog");
     }

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.RecordedStates;
@@ -205,7 +206,7 @@ final class PromotionTest {
             RepeatedCheck.Compared once(Duration limit) {
                 site.clock.addAndGet(3_500);
                 return new RepeatedCheck.Compared(
-                        List.of(Obstacle.passing("group g is ahead")),
+                        List.of(Obstacle.passing(Cause.GROUP_AHEAD, "group g is ahead")),
                         new RecordValue.Outcome(true, "", 1, 0, Map.of()));
             }
 

@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
 import java.util.List;
@@ -121,6 +122,11 @@ final class DiscoveryPlanTest {
         DiscoveryPlan after = plan();
         assertThat(after.create()).isEmpty();
         assertThat(after.refused().get("a")).extracting(Refusal::code).isEqualTo(RefusalCode.DELETED_AT_DESTINATION);
+        assertThat(after.refused().get("a"))
+                .extracting(Refusal::clauses)
+                .isEqualTo(new Clauses(
+                        "was deleted on the destination and is not recreated automatically",
+                        "stop it, then start it, both with --topics, to replicate it from scratch"));
         destination.topic("a", B, 2);
         assertThat(plan().refused()).containsOnlyKeys("a");
     }

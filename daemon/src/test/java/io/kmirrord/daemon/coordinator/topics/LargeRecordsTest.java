@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.statemachine.codec.Decoded;
 import io.kmirrord.statemachine.codec.RecordSize;
+import io.kmirrord.statemachine.codec.StateCodec;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -67,5 +70,19 @@ final class LargeRecordsTest {
         assertThat(records.stream().map(RecordSize::of))
                 .singleElement()
                 .matches(bytes -> bytes <= RecordSize.MAX_BYTES);
+    }
+
+    @Test
+    void aReportWithTheLongestClausesFitsAndIsReadBack() {
+        String text = "\u20ac".repeat(3_000);
+        List<Skipped> skipped = IntStream.range(0, 100)
+                .mapToObj(number -> Skipped.topic(number + text, "NOT_CREATED", text, new Clauses(text, text)))
+                .toList();
+        StateRecord record = SyncReports.changes(Map.of(), new RecordKey.SyncReport("m", "topics", 1), skipped, 5)
+                .get(0);
+        assertThat(RecordSize.of(record)).isLessThan(RecordSize.MAX_BYTES);
+        StateCodec codec = new StateCodec();
+        assertThat(codec.decode(codec.encode(record.key()), codec.encode(record.value())))
+                .isEqualTo(new Decoded.Known(record));
     }
 }
