@@ -32,6 +32,7 @@ final class LoginProblems {
         return CliError.LOGIN_REFUSED.with(why);
     }
 
+    /** The JDK has no public exception types that tell these causes apart. */
     private static String remedyOfTls(String why) {
         if (why.contains("certification path") || why.contains("trustAnchors")) {
             return "correct ssl.truststore.location in {--command-config}: the truststore must contain the CA that issued the brokers'"

@@ -102,7 +102,7 @@ public final class MirrorsFile {
                 settings(fields.get(SETTINGS), name),
                 policy(fields.get(RPO), name));
         for (var problem : SettingsCheck.problems(definition.config(Map.of()))) {
-            problem(nearest(problem, fields, node), "mirror " + name + ": " + problem);
+            problem(nearest(problem.key(), fields, node), "mirror " + name + ": " + problem.text());
         }
         return definition;
     }
@@ -118,15 +118,15 @@ public final class MirrorsFile {
         return ANY_SOURCE;
     }
 
-    /** Returns the setting that a problem begins with, so that its line can be reported. */
-    private static YamlNode nearest(String problem, Map<String, YamlNode> fields, YamlNode mirror) {
+    /** Returns the node of a setting, or else that of the source, so that a line can be reported. */
+    private static YamlNode nearest(String key, Map<String, YamlNode> fields, YamlNode mirror) {
         var settings = fields.get(SETTINGS);
         var source = fields.getOrDefault(SOURCE, mirror);
         return settings == null
                 ? source
                 : settings.children().stream()
-                        .filter(setting -> problem.startsWith(setting.key()))
-                        .max(Comparator.comparingInt(setting -> setting.key().length()))
+                        .filter(setting -> setting.key().equals(key))
+                        .findFirst()
                         .orElse(source);
     }
 

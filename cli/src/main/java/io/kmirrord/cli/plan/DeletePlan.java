@@ -36,9 +36,9 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
             "warning: without this mirror, a load balancer cannot learn that this cluster is active, and may reject clients"
                     + " or send them to the wrong cluster; if one follows these topics, pin it to the cluster that they should use";
 
-    /** Returns what the operator is asked to confirm. */
-    public static String effect(Plan decided) {
-        return decided.notes().contains(BALANCERS) ? FORGETS + System.lineSeparator() + BALANCERS : FORGETS;
+    /** Returns what the operator is asked to confirm. Throws as {@link #decide} does. */
+    public String effect(StateView view) {
+        return isActive(deletable(view)) ? FORGETS + System.lineSeparator() + BALANCERS : FORGETS;
     }
 
     /**
@@ -48,23 +48,7 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
      *     partitions cannot be counted
      */
     public Plan decide(StateView view, Stamp stamp) {
-        var facts = MirrorSnapshot.of(view, mirror);
-        var hidden = topics.entrySet().stream()
-                .filter(topic -> topic.getValue().isHidden())
-                .map(Map.Entry::getKey)
-                .toList();
-        if (!hidden.isEmpty()) {
-            throw CliError.NOT_AUTHORIZED.with(
-                    "cannot check that all partitions are stopped without DESCRIBE permission on "
-                            + Texts.some(hidden));
-        }
-        var live = facts.topics().values().stream()
-                .filter(desired -> !isStopped(facts, desired))
-                .map(StateView.DesiredTopic::topic)
-                .toList();
-        if (!live.isEmpty()) {
-            throw CliError.MIRROR_NOT_EMPTY.with(mirror, Texts.some(live));
-        }
+        var facts = deletable(view);
         var present = facts.definition();
         var deleted = new RecordValue.Mirror(
                 present.config(),
@@ -98,6 +82,32 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
                         .toList());
     }
 
+    private MirrorSnapshot deletable(StateView view) {
+        var facts = MirrorSnapshot.of(view, mirror);
+        var hidden = topics.entrySet().stream()
+                .filter(topic -> topic.getValue().isHidden())
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!hidden.isEmpty()) {
+            throw CliError.NOT_AUTHORIZED.with(
+                    "cannot check that all partitions are stopped without DESCRIBE permission on "
+                            + Texts.some(hidden));
+        }
+        var live = facts.topics().values().stream()
+                .filter(desired -> !isStopped(facts, desired))
+                .map(StateView.DesiredTopic::topic)
+                .toList();
+        if (!live.isEmpty()) {
+            throw CliError.MIRROR_NOT_EMPTY.with(mirror, Texts.some(live));
+        }
+        return facts;
+    }
+
+    /** A drill does not make this cluster the active one. */
+    private static boolean isActive(MirrorSnapshot facts) {
+        return !facts.drilled().containsAll(facts.topics().keySet());
+    }
+
     private static List<String> notes(MirrorSnapshot facts) {
         int topics = facts.topics().size();
         var kept = topics == 0
@@ -106,9 +116,7 @@ public record DeletePlan(String mirror, Map<String, DestinationTopic> topics) {
         if (topics == 0) {
             return List.of(kept);
         }
-        // A drill does not make this cluster the active one.
-        boolean drill = facts.drilled().containsAll(facts.topics().keySet());
-        return drill ? List.of(kept, FORGETS) : List.of(kept, FORGETS, BALANCERS);
+        return isActive(facts) ? List.of(kept, FORGETS, BALANCERS) : List.of(kept, FORGETS);
     }
 
     private boolean isStopped(MirrorSnapshot facts, StateView.DesiredTopic desired) {

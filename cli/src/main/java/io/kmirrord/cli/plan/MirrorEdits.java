@@ -83,7 +83,7 @@ final class MirrorEdits {
         if (!problems.isEmpty()) {
             var lines = new StringBuilder();
             problems.forEach(
-                    problem -> lines.append(System.lineSeparator()).append("  ").append(problem));
+                    problem -> lines.append(System.lineSeparator()).append("  ").append(problem.text()));
             throw CliError.BAD_SETTINGS.with(mirror, lines);
         }
         return new TreeMap<>(config);

@@ -5,6 +5,7 @@ import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.OrderSetting;
+import io.kmirrord.statemachine.settings.SettingProblem;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.TopicConfigValues;
 import io.kmirrord.statetopic.AclScope;
@@ -19,24 +20,24 @@ import java.util.TreeMap;
 public final class SettingsCheck {
     private SettingsCheck() {}
 
-    /** Returns what is wrong, one line each, which begins with the setting's key; empty if all can be used. */
-    public static List<String> problems(Map<String, String> config) {
+    /** Returns what is wrong; empty if all can be used. */
+    public static List<SettingProblem> problems(Map<String, String> config) {
         return problems(config, Map.of());
     }
 
     /** As {@link #problems(Map)}; a topic config that is already stored does not block a change of other settings. */
-    static List<String> problems(Map<String, String> config, Map<String, String> stored) {
+    static List<SettingProblem> problems(Map<String, String> config, Map<String, String> stored) {
         Map<String, String> changed = new TreeMap<>(config);
         changed.entrySet().removeAll(stored.entrySet());
-        List<String> problems = new ArrayList<>(ofSettings(config));
+        List<SettingProblem> problems = new ArrayList<>(ofSettings(config));
         problems.addAll(TopicConfigValues.problems(changed));
         return problems;
     }
 
-    private static List<String> ofSettings(Map<String, String> config) {
+    private static List<SettingProblem> ofSettings(Map<String, String> config) {
         try {
             var settings = MirrorSettings.parse(config);
-            var problems = new ArrayList<String>();
+            var problems = new ArrayList<SettingProblem>();
             groups("groups.include", settings.groups().includes(), problems);
             groups("groups.exclude", settings.groups().excludes(), problems);
             acls(settings.acls(), problems);
@@ -44,34 +45,40 @@ public final class SettingsCheck {
             topics(OrderSetting.KEY, settings.order().entries(), problems);
             return problems;
         } catch (SettingsException e) {
-            return e.problems();
+            return e.details();
         }
     }
 
-    private static void groups(String key, List<String> patterns, List<String> problems) {
+    private static void groups(String key, List<String> patterns, List<SettingProblem> problems) {
         try {
             TopicPatterns.parse(patterns);
         } catch (BadPatternException e) {
-            problems.add(key + ": pattern '" + e.pattern() + "': " + e.why()
-                    + "; accepted: group ids and RE2 patterns of whole ids, comma-separated");
+            problems.add(new SettingProblem(
+                    key,
+                    key + ": pattern '" + e.pattern() + "': " + e.why()
+                            + "; accepted: group ids and RE2 patterns of whole ids, comma-separated"));
         }
     }
 
-    private static void acls(AclSettings settings, List<String> problems) {
+    private static void acls(AclSettings settings, List<SettingProblem> problems) {
         try {
             new AclScope(settings);
         } catch (BadPatternException e) {
-            problems.add("acls.include, acls.exclude: pattern '" + e.pattern() + "': " + e.why()
-                    + "; accepted: names, principals, and RE2 patterns of whole ones");
+            problems.add(new SettingProblem(
+                    "acls.include",
+                    "acls.include, acls.exclude: pattern '" + e.pattern() + "': " + e.why()
+                            + "; accepted: names, principals, and RE2 patterns of whole ones"));
         }
     }
 
-    private static void topics(String key, List<String> patterns, List<String> problems) {
+    private static void topics(String key, List<String> patterns, List<SettingProblem> problems) {
         try {
             TopicPatterns.parse(patterns);
         } catch (BadPatternException e) {
-            problems.add(key + ": pattern '" + e.pattern() + "': " + e.why()
-                    + "; accepted: topic names and RE2 patterns of whole names, comma-separated");
+            problems.add(new SettingProblem(
+                    key,
+                    key + ": pattern '" + e.pattern() + "': " + e.why()
+                            + "; accepted: topic names and RE2 patterns of whole names, comma-separated"));
         }
     }
 }

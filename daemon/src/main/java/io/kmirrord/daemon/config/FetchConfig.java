@@ -19,8 +19,10 @@ public record FetchConfig(
         long memory = settings.get(DaemonSetting.FETCH_MEMORY);
         int max = settings.get(DaemonSetting.FETCH_MAX);
         if (max > memory / 4) {
-            settings.problem("fetch.max.bytes = '" + max + "'; accepted: at most a quarter of fetch.memory.bytes, "
-                    + memory / 4 + ", so that one response never holds up all others");
+            settings.problem(
+                    "fetch.max.bytes",
+                    "fetch.max.bytes = '" + max + "'; accepted: at most a quarter of fetch.memory.bytes, " + memory / 4
+                            + ", so that one response never holds up all others");
         }
         return new FetchConfig(
                 memory,

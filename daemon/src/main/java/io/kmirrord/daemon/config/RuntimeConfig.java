@@ -31,7 +31,9 @@ public record RuntimeConfig(
         long min = settings.get(DaemonSetting.RETRY_BACKOFF_MIN);
         long max = settings.get(DaemonSetting.RETRY_BACKOFF_MAX);
         if (max < min) {
-            settings.problem("retry.backoff.max.ms = '" + max + "'; accepted: at least retry.backoff.min.ms, " + min);
+            settings.problem(
+                    "retry.backoff.max.ms",
+                    "retry.backoff.max.ms = '" + max + "'; accepted: at least retry.backoff.min.ms, " + min);
             max = min;
         }
         return new RuntimeConfig(

@@ -152,7 +152,7 @@ final class FailoverRequest {
         }
         Survey survey = supervisor.decisions.survey(scope, running, wanted);
         awaitDestination(survey);
-        Decisions.Preview preview = supervisor.decisions.preview(scope, survey, supervisor::explain);
+        Decisions.Preview preview = supervisor.decisions.preview(scope, survey, supervisor::explainSet);
         RecoverySets sets = withFigure(preview.sets(), survey);
         Map<String, String> details = new HashMap<>(sets.details());
         Decision decision = preview.decision().orElse(null);

@@ -207,7 +207,8 @@ final class Supervisor implements AutoCloseable {
             Survey survey = decisions.survey(scope, scope.running(), topic -> true);
             pointMs = survey.blocked().isEmpty() ? pointMs(survey, recordedMs) : 0;
             Window.Moved moved = move(scope, survey);
-            RecoverySets sets = decisions.preview(scope, survey, this::explain).sets();
+            RecoverySets sets =
+                    decisions.preview(scope, survey, this::explainSet).sets();
             findings.addAll(RecoverySearch.report(calls.mirror(), sets, moved.warning()));
             if (sets.blocked().isEmpty()) {
                 found.started(startNanos);
@@ -258,9 +259,14 @@ final class Supervisor implements AutoCloseable {
         return reason
                 + Optional.ofNullable(recorder)
                         .flatMap(Recorder::problem)
-                        .filter(problem -> !reason.contains(problem))
                         .map(problem -> ". The journal does not advance: " + problem)
                         .orElse("");
+    }
+
+    /** As {@link #explain}, for a set of topics, whose reason already quotes the journal's refusal. */
+    String explainSet(String reason) {
+        Recorder running = recorder;
+        return running != null && running.isRefusing() ? reason : explain(reason);
     }
 
     private Map<RecordKey.SyncReport, RecordValue.SyncReport> reports(String subject) {

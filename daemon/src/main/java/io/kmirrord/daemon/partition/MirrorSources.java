@@ -91,8 +91,8 @@ final class MirrorSources implements AutoCloseable {
             if (connection == null) {
                 String why = String.valueOf(problem == null ? null : problem.getMessage());
                 boolean ofHost = problem instanceof ProfileException;
-                if (ofHost) {
-                    profileErrors.put(name, why);
+                if (problem instanceof ProfileException unusable) {
+                    profileErrors.put(name, unusable.problem());
                 }
                 refuse(name, source, ofHost ? FailureCode.SOURCE_PROFILE_UNUSABLE : FailureCode.SETTINGS_UNUSABLE, why);
             } else {
@@ -174,7 +174,7 @@ final class MirrorSources implements AutoCloseable {
         if (digest == null) {
             String reported = profileErrors.get(info.name());
             String current = parts.sources().problems().get(settings.source().profile());
-            return reported != null && current != null && !reported.endsWith(current);
+            return reported != null && current != null && !reported.equals(current);
         }
         MirrorRuntime runtime = runtimes.get(info.name());
         return runtime == null || !runtime.profileDigest().equals(digest);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -23,6 +24,16 @@ final class SourceTextTest {
     private static final Pattern QUESTION = Pattern.compile("\\s*(\\* )?(What|Which|How|Where|Why|Who|Whether)\\b");
     private static final Pattern TYPE = Pattern.compile(
             "\\s*(@.*\\s+)*((public|protected|private|static|final|abstract|sealed|non-sealed) )*(class|interface|@interface|record|enum) ");
+
+    /** A search in a value that is named like a message, or a search for a phrase. */
+    private static final Pattern TEXT_SEARCH = Pattern.compile(
+            "\\b(getMessage\\(\\)\\)?|text\\(\\)|(message|reason|detail|note|problem|why|warning|remedy|advice)(\\(\\))?)"
+                    + "\\s*(\\.|::)(contains|startsWith|endsWith|matches|indexOf|lastIndexOf|split)\\b"
+                    + "|\\.(contains|startsWith|endsWith|indexOf|lastIndexOf)\\(\\s*\"[^\"\\n]*[a-z] [a-z]");
+
+    /** These read messages of the JDK or a broker that have no type, or redact secrets. */
+    private static final Set<String> READ_MESSAGES =
+            Set.of("LoginProblems.java", "Problems.java", "SaslExchange.java", "Withheld.java");
 
     private static final Map<Path, String> SOURCES = new TreeMap<>();
 
@@ -60,6 +71,17 @@ final class SourceTextTest {
                 .map(path -> path.resolveSibling("package-info.java"))
                 .isNotEmpty()
                 .allSatisfy(info -> assertThat(SOURCES.get(info)).contains("<p>Threads: "));
+    }
+
+    @Test
+    void noProductCodeDecidesBySearchingAMessage() {
+        assertThat(SOURCES.entrySet().stream()
+                        .filter(source ->
+                                source.getKey().toString().matches(".*/src/main/java/io/kmirrord/(?!lab/|testkit/).*"))
+                        .filter(source -> TEXT_SEARCH.matcher(source.getValue()).find())
+                        .map(source -> source.getKey().getFileName().toString()))
+                .as("files that search a message; pass a code or a field along with it instead")
+                .containsExactlyInAnyOrderElementsOf(READ_MESSAGES);
     }
 
     /** Returns paths, so that a failure does not print the text of every file. */

@@ -54,7 +54,9 @@ public record ConfigSettings(
         Map<String, String> overrides = reader.get(MirrorSetting.TOPIC_CONFIG);
         String remote = overrides.get(REMOTE_STORAGE);
         if (remote != null && !remote.equals("false") && !remote.equals("true")) {
-            reader.problem("topic.config." + REMOTE_STORAGE + " = '" + remote + "'; accepted: true or false");
+            reader.problem(
+                    TopicConfigValues.PREFIX + REMOTE_STORAGE,
+                    "topic.config." + REMOTE_STORAGE + " = '" + remote + "'; accepted: true or false");
         }
         return new ConfigSettings(
                 overrides,

@@ -76,7 +76,7 @@ public record MirrorSettings(
         values.forEach((key, value) -> {
             // a profile's name has a rule of its own
             if (!key.equals(SourceSettings.PROFILE) && !Printable.line(value).equals(value)) {
-                reader.problem(key + " = '" + value + "'; accepted: characters that can be printed");
+                reader.problem(key, key + " = '" + value + "'; accepted: characters that can be printed");
             }
         });
         MirrorSettings settings = new MirrorSettings(
@@ -104,10 +104,12 @@ public record MirrorSettings(
         reader.get(MirrorSetting.OFFSET_GAP);
         reader.get(MirrorSetting.CHECK_DISMISSED);
         if (settings.acls().enabled() && settings.topicNames().hasPrefix()) {
-            reader.problem("acls.sync.enabled = 'true' cannot be combined with "
-                    + settings.topicNames().text()
-                    + ", because the source's ACLs would apply to other topics on the destination; remove"
-                    + " acls.sync.enabled, and create the ACLs on the destination");
+            reader.problem(
+                    "acls.sync.enabled",
+                    "acls.sync.enabled = 'true' cannot be combined with "
+                            + settings.topicNames().text()
+                            + ", because the source's ACLs would apply to other topics on the destination; remove"
+                            + " acls.sync.enabled, and create the ACLs on the destination");
         }
         reader.throwProblems();
         return settings;
@@ -167,7 +169,9 @@ public record MirrorSettings(
     private static short factor(SettingsReader reader) {
         short factor = reader.get(MirrorSetting.REPLICATION_FACTOR).shortValue();
         if (factor == 0) {
-            reader.problem("replication.factor = '0'; accepted: -1 (default of the destination), or 1 to 32767");
+            reader.problem(
+                    "replication.factor",
+                    "replication.factor = '0'; accepted: -1 (default of the destination), or 1 to 32767");
             return -1;
         }
         return factor;
@@ -178,6 +182,7 @@ public record MirrorSettings(
         long max = reader.get(MirrorSetting.RETRY_MAX_BACKOFF);
         if (max < initial && reader.isSet(MirrorSetting.RETRY_MAX_BACKOFF.key())) {
             reader.problem(
+                    "retry.max.backoff.ms",
                     "retry.max.backoff.ms = '" + max + "'; accepted: at least retry.initial.backoff.ms, " + initial);
         }
         return new RetryPolicy(

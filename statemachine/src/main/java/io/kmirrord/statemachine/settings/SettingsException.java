@@ -2,6 +2,7 @@
 package io.kmirrord.statemachine.settings;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The configuration cannot be used. Holds every problem found, not only the first. */
 public final class SettingsException extends Exception {
@@ -9,20 +10,30 @@ public final class SettingsException extends Exception {
 
     private static final int MOST = 1_000;
 
-    private final List<String> problems;
+    private final transient List<SettingProblem> problems;
 
+    /** For problems that concern no single setting. */
     public SettingsException(List<String> problems) {
         this(
-                problems.stream()
-                        .map(Printable::line)
-                        .map(SettingsException::shortened)
-                        .toList(),
+                printable(problems.stream()
+                        .map(text -> new SettingProblem("", text))
+                        .toList()),
                 "\n");
     }
 
-    private SettingsException(List<String> lines, String separator) {
-        super(String.join(separator, lines));
-        this.problems = lines;
+    private SettingsException(List<SettingProblem> problems, String separator) {
+        super(problems.stream().map(SettingProblem::text).collect(Collectors.joining(separator)));
+        this.problems = problems;
+    }
+
+    static SettingsException of(List<SettingProblem> problems) {
+        return new SettingsException(printable(problems), "\n");
+    }
+
+    private static List<SettingProblem> printable(List<SettingProblem> problems) {
+        return problems.stream()
+                .map(one -> new SettingProblem(one.kind(), one.key(), shortened(Printable.line(one.text()))))
+                .toList();
     }
 
     /** Leaves out the middle of a long text: what is wrong stands at its beginning, what is accepted at its end. */
@@ -36,6 +47,11 @@ public final class SettingsException extends Exception {
 
     /** One line each: the key, its bad value, the accepted ones. Not empty. */
     public List<String> problems() {
+        return problems.stream().map(SettingProblem::text).toList();
+    }
+
+    /** Returns the {@link #problems} with their keys. */
+    public List<SettingProblem> details() {
         return problems;
     }
 }

@@ -22,7 +22,7 @@ public final class SettingsReader {
     private final Map<String, String> values;
     private final Set<String> known = new LinkedHashSet<>();
     private final List<String> prefixes = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
+    private final List<SettingProblem> problems = new ArrayList<>();
 
     public SettingsReader(Map<String, String> values) {
         this.values = new TreeMap<>(values);
@@ -57,10 +57,10 @@ public final class SettingsReader {
                 return value;
             }
         } catch (NumberFormatException e) {
-            problem(key, text, "a whole number" + unit(key) + " from " + min + " to " + max);
+            invalid(key, text, "a whole number" + unit(key) + " from " + min + " to " + max);
             return otherwise;
         }
-        problem(key, text, "from " + min + " to " + max);
+        invalid(key, text, "from " + min + " to " + max);
         return otherwise;
     }
 
@@ -85,7 +85,7 @@ public final class SettingsReader {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException e) {
-            problems.add(key + ": " + e.getMessage());
+            problems.add(new SettingProblem(SettingProblem.Kind.UNPARSABLE, key, key + ": " + e.getMessage()));
             return otherwise;
         }
     }
@@ -108,8 +108,9 @@ public final class SettingsReader {
         return found;
     }
 
-    public void problem(String text) {
-        problems.add(text);
+    /** Notes a problem that a change of this key would resolve. The text is the whole message. */
+    public void problem(String key, String text) {
+        problems.add(new SettingProblem(key, text));
     }
 
     /** To be called last: also complains of keys that nobody requested. */
@@ -118,11 +119,14 @@ public final class SettingsReader {
         candidates.addAll(prefixes);
         for (String key : values.keySet()) {
             if (!known.contains(key) && problems.size() < MOST_PROBLEMS) {
-                problems.add(key + " is not a setting; nearest: " + Nearest.to(key, candidates));
+                problems.add(new SettingProblem(
+                        SettingProblem.Kind.UNKNOWN_KEY,
+                        key,
+                        key + " is not a setting; nearest: " + Nearest.to(key, candidates)));
             }
         }
         if (!problems.isEmpty()) {
-            throw new SettingsException(problems);
+            throw SettingsException.of(problems);
         }
     }
 
@@ -134,7 +138,7 @@ public final class SettingsReader {
     }
 
     private void missing(String key) {
-        problems.add(key + " is missing; it has no default");
+        problem(key, key + " is missing; it has no default");
     }
 
     private @Nullable String text(String key) {
@@ -143,7 +147,7 @@ public final class SettingsReader {
         return text == null || text.isBlank() ? null : text.trim();
     }
 
-    private void problem(String key, String value, String accepted) {
-        problems.add(key + " = '" + value + "'; accepted: " + accepted);
+    private void invalid(String key, String value, String accepted) {
+        problem(key, key + " = '" + value + "'; accepted: " + accepted);
     }
 }

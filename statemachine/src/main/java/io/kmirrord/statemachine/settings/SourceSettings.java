@@ -47,18 +47,23 @@ public record SourceSettings(
         boolean profile = reader.isSet(PROFILE);
         boolean addresses = reader.isSet(BOOTSTRAP);
         if (profile == addresses) {
-            reader.problem(PROFILE + " and " + BOOTSTRAP + " are " + (profile ? "both set" : "missing")
-                    + "; accepted: one of them");
+            reader.problem(
+                    PROFILE,
+                    PROFILE + " and " + BOOTSTRAP + " are " + (profile ? "both set" : "missing")
+                            + "; accepted: one of them");
         }
         if (hasSecuredListener(reader.optional(BOOTSTRAP, "", text -> text))) {
             reader.problem(
+                    BOOTSTRAP,
                     BOOTSTRAP + " names a TLS or SASL listener, but a source that is specified by address is"
                             + " plaintext; create a source profile with security.protocol (docs/sources.md) and specify its name");
         }
         if (profile && reader.isSet(MirrorSetting.SOURCE_ADDRESS_MAP.key())) {
             // It would lead logins to whoever a record names.
-            reader.problem(MirrorSetting.SOURCE_ADDRESS_MAP.key() + " cannot be combined with " + PROFILE
-                    + "; set address.map in the source profile instead");
+            reader.problem(
+                    MirrorSetting.SOURCE_ADDRESS_MAP.key(),
+                    MirrorSetting.SOURCE_ADDRESS_MAP.key() + " cannot be combined with " + PROFILE
+                            + "; set address.map in the source profile instead");
         }
         return new SourceSettings(
                 reader.get(MirrorSetting.SOURCE_PROFILE),
@@ -108,8 +113,10 @@ public record SourceSettings(
         String servers = reader.optional("bootstrap.servers", "", text -> text);
         if (TLS_LISTENER.matcher(servers).find()
                 && !protocol.toUpperCase(Locale.ROOT).endsWith("SSL")) {
-            reader.problem("bootstrap.servers names a TLS listener, but " + protocolKey + " is " + protocol + "; set "
-                    + protocolKey + " to SSL or SASL_SSL, or remove the prefix");
+            reader.problem(
+                    protocolKey,
+                    "bootstrap.servers names a TLS listener, but " + protocolKey + " is " + protocol + "; set "
+                            + protocolKey + " to SSL or SASL_SSL, or remove the prefix");
         }
     }
 

@@ -26,8 +26,8 @@ public final class TopicConfigValues {
 
     private TopicConfigValues() {}
 
-    /** Returns one line for each invalid value among the settings of a mirror, starting with its key. */
-    public static List<String> problems(Map<String, String> settings) {
+    /** Returns a problem for each invalid value among the settings of a mirror. */
+    public static List<SettingProblem> problems(Map<String, String> settings) {
         return new TreeMap<>(settings)
                 .entrySet().stream()
                         .filter(setting -> setting.getKey().startsWith(PREFIX))
@@ -36,6 +36,7 @@ public final class TopicConfigValues {
                                 setting.getValue().trim())
                                 .map(accepted -> Printable.shortLine(setting.getKey() + " = '" + setting.getValue())
                                         + "'; accepted: " + accepted)
+                                .map(text -> new SettingProblem(setting.getKey(), text))
                                 .stream())
                         .toList();
     }

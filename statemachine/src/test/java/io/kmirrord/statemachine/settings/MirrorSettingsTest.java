@@ -266,4 +266,15 @@ final class MirrorSettingsTest {
                 .contains("characters) ...")
                 .contains("is not a setting; nearest: ");
     }
+
+    @Test
+    void eachProblemHasItsOwnKeyEvenIfAnotherKeyIsItsPrefix() {
+        assertThatThrownBy(() -> MirrorSettings.parse(
+                        Map.of("source.profile", "west", "replication.factor", "0", "replication", "1")))
+                .isInstanceOfSatisfying(
+                        SettingsException.class,
+                        e -> assertThat(e.details())
+                                .extracting(SettingProblem::key)
+                                .containsExactly("replication.factor", "replication"));
+    }
 }

@@ -88,7 +88,7 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
                 view -> MirrorSnapshot.of(view, call.mirror()).topics().keySet());
         var plan = new DeletePlan(call.mirror(), destination.topics(names));
         if (!change.dryRun()) {
-            String effect = DeletePlan.effect(destination.readToEnd(view -> plan.decide(view, stamp)));
+            String effect = destination.readToEnd(plan::effect);
             consent.ask(call, "delete", destination, effect);
         }
         return new Change(call, change, "delete", call.mirror(), stamp)

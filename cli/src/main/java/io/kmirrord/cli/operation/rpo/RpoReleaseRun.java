@@ -114,7 +114,7 @@ public final class RpoReleaseRun extends RpoRun {
                                     + "`, or select other topics. To make the topic writable on both clusters, add --force and run the command on the source",
                             VERB,
                             call.mirror(),
-                            effect,
+                            effect(),
                             "topic " + name + " is writable on the destination, and its limit keeps the source closed");
                 }
                 stored.add(one);
@@ -138,7 +138,7 @@ public final class RpoReleaseRun extends RpoRun {
         List<String> steps = List.of("remove the RPO limit of " + Texts.some(names));
         consent.require(call, VERB, steps);
         recorded(here, names, Map.of(), () -> {
-            effect = "the limit is no longer proven, but the source may still enforce it";
+            leaves("the limit is no longer proven, but the source may still enforce it");
             // The records stay until the source has released, because the confirmations end with them.
             store(here, records, false);
             release(source, present, stored);
@@ -176,7 +176,7 @@ public final class RpoReleaseRun extends RpoRun {
                             + " --force`",
                     VERB,
                     call.mirror(),
-                    effect,
+                    effect(),
                     "the source enforces the limit of another mirror or destination cluster for "
                             + Texts.some(others.keySet()));
         }
@@ -195,7 +195,7 @@ public final class RpoReleaseRun extends RpoRun {
                     "unless it is already released, run the command on the mirror's source, where `mirrorctl --cluster SOURCE list` names the topics that reject writes",
                     VERB,
                     call.mirror(),
-                    effect,
+                    effect(),
                     "this cluster has no RPO limit of that mirror"
                             + (unmatched.isEmpty() ? "" : " for " + Texts.some(unmatched)));
         }
@@ -206,7 +206,7 @@ public final class RpoReleaseRun extends RpoRun {
                         + Texts.some(untold) + ") cannot be told; if it was failed over, both clusters accept writes");
         consent.require(call, VERB, steps);
         recorded(source.cluster(), names, Map.of(), () -> {
-            effect = "the source may still enforce the limit";
+            leaves("the source may still enforce the limit");
             untold.removeIf(destination -> Peers.ifReachable(
                             call, peer, destination, PATIENCE, state -> withdraw(state, stored))
                     .orElse(false));
@@ -238,6 +238,6 @@ public final class RpoReleaseRun extends RpoRun {
                         Collectors.mapping(SourceLimits.Topic::id, Collectors.toList())))
                 .forEach((destination, ids) ->
                         source.put(ids, Limit.released(attempt, call.mirror(), destination), Quorum.ANY));
-        effect = "the source has released the limit";
+        leaves("the source has released the limit");
     }
 }

@@ -26,10 +26,11 @@ import java.util.function.UnaryOperator;
 
 /** The steps that setting and releasing a limit share. For one thread and one use; blocks. */
 public abstract class RpoRun {
-    private static final String UNCHANGED = "nothing was changed";
 
     /** What a failure at the current step leaves behind. */
-    String effect = UNCHANGED;
+    private String effect = "nothing was changed";
+
+    private boolean changed;
 
     private final String name;
 
@@ -58,7 +59,7 @@ public abstract class RpoRun {
         } catch (FailedException e) {
             throw failure(e);
         } catch (CliException e) {
-            if (!effect.equals(UNCHANGED) && e.error() != CliError.RPO_FAILED) {
+            if (changed && e.error() != CliError.RPO_FAILED) {
                 call.note(name + " " + call.mirror() + ": " + effect);
             }
             throw e;
@@ -123,5 +124,15 @@ public abstract class RpoRun {
 
     final ChangeReport report(List<String> steps, List<String> notes, Map<String, String> details) {
         return new ChangeReport(name, call.mirror(), ChangeReport.Phase.ENDED, steps, List.of(), notes, details);
+    }
+
+    /** Notes that the command has changed something, and what a failure from now on leaves behind. */
+    final void leaves(String state) {
+        effect = state;
+        changed = true;
+    }
+
+    final String effect() {
+        return effect;
     }
 }

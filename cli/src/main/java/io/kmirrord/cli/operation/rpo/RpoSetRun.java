@@ -253,12 +253,12 @@ public final class RpoSetRun extends RpoRun {
         before.values()
                 .removeIf(one -> one.maxMs() > limit.maxMs()
                         || (one.releaseAfterMs() > 0 && limit.terms().releaseAfterMs() == 0));
-        effect = UNPROVEN;
+        leaves(UNPROVEN);
         store(here, records, false);
         parties.source().put(ids(records), limit, Quorum.ALL);
         records.keySet().retainAll(before.keySet());
         prove(here, records);
-        effect = "the source has raised the limit";
+        leaves("the source has raised the limit");
         return records.size() == names.size();
     }
 
@@ -309,16 +309,16 @@ public final class RpoSetRun extends RpoRun {
         Map<String, RpoLimit> records = records(parties, names, limit);
         Map<String, RpoLimit> added = observe(parties.source(), records, limit, present);
         if (!added.isEmpty()) {
-            effect = "the new limit is recorded, but not enforced";
+            leaves("the new limit is recorded, but not enforced");
             store(here, added, false);
             awaitConfirmed(parties, added.keySet(), limit);
         }
-        effect = UNPROVEN;
+        leaves(UNPROVEN);
         store(here, records, false);
         parties.source().put(ids(records), limit.at(Limit.Step.ENFORCED), Quorum.ALL);
         awaitConfirmed(parties, names, limit.at(Limit.Step.ENFORCED));
         prove(here, records);
-        effect = "the limit is in force";
+        leaves("the limit is in force");
     }
 
     private void prove(Destination here, Map<String, RpoLimit> records) {

@@ -66,6 +66,7 @@ public final class Recorder implements AutoCloseable {
     private volatile boolean closed;
 
     private volatile Optional<String> problem = Optional.of("it is starting");
+    private volatile boolean refusing;
     private volatile long roundMs;
 
     /**
@@ -93,6 +94,11 @@ public final class Recorder implements AutoCloseable {
     /** Returns why the journal does not advance. */
     public Optional<String> problem() {
         return problem;
+    }
+
+    /** Returns whether the {@link #problem} is an unreadable record, which the journal also reports as its refusal. */
+    public boolean isRefusing() {
+        return problem.isPresent() && refusing;
     }
 
     /** Returns the wall clock time of the last round, which is in the journal or equal to its last one; 0 before the first. */
@@ -170,6 +176,7 @@ public final class Recorder implements AutoCloseable {
         } else if (!Thread.currentThread().isInterrupted()) {
             LOG.error("mirror {}: the journal does not advance", calls.mirror(), e);
         }
+        refusing = e.getCause() instanceof UnreadableRecord;
         problem = now;
     }
 

@@ -31,7 +31,7 @@ record NamedFiles(SettingsReader keys, TrustedFiles files, Map<String, String> i
             return keys.optional(key, "", text -> at(text, reader));
         }
         if (keys.isSet(key)) {
-            keys.problem(key + " is set, and the profile also contains that secret inline; remove one of them");
+            keys.problem(key, key + " is set, and the profile also contains that secret inline; remove one of them");
         }
         return secret;
     }
@@ -100,9 +100,9 @@ record NamedFiles(SettingsReader keys, TrustedFiles files, Map<String, String> i
     void unused(Collection<String> names, String why) {
         for (String name : names) {
             if (keys.isSet(name)) {
-                keys.problem(name + " is set but has no effect: " + why);
+                keys.problem(name, name + " is set but has no effect: " + why);
             } else if (inline.containsKey(name)) {
-                keys.problem("the inline " + name.replace(".file", "") + " has no effect: " + why);
+                keys.problem(name, "the inline " + name.replace(".file", "") + " has no effect: " + why);
             }
         }
     }

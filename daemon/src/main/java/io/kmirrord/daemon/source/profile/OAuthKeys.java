@@ -42,7 +42,9 @@ record OAuthKeys(SettingsReader keys, NamedFiles named) {
         Map<String, String> options = new LinkedHashMap<>();
         keys.prefixed(EXTENSION).forEach((name, value) -> {
             if (!NAME.matcher(name).matches()) {
-                keys.problem(EXTENSION + name + " is not a valid extension name; accepted: letters after " + EXTENSION);
+                keys.problem(
+                        EXTENSION + name,
+                        EXTENSION + name + " is not a valid extension name; accepted: letters after " + EXTENSION);
             }
             options.put("extension_" + name, value);
         });

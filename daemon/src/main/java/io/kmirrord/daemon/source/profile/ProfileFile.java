@@ -88,7 +88,7 @@ record ProfileFile(Path file, TrustedFiles files, String where) {
         try {
             keys.throwProblems();
         } catch (SettingsException e) {
-            throw new SettingsException(e.problems().stream()
+            throw new SettingsException(e.details().stream()
                     .map(problem -> Withheld.value(problem, settings))
                     .toList());
         }

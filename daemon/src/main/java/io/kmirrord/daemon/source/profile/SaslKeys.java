@@ -47,8 +47,10 @@ record SaslKeys(SettingsReader keys, NamedFiles named) {
         }
         unused(MECHANISMS.getOrDefault(mechanism, List.of()), MECHANISM + " is " + mechanism);
         if (!protocol.tls() && !unencrypted && List.of("PLAIN", "OAUTHBEARER").contains(mechanism)) {
-            keys.problem(MECHANISM + " " + mechanism + " sends credentials unencrypted, because security.protocol is "
-                    + protocol + "; accepted: SASL_SSL, or " + UNENCRYPTED + "=true on a trusted network");
+            keys.problem(
+                    MECHANISM,
+                    MECHANISM + " " + mechanism + " sends credentials unencrypted, because security.protocol is "
+                            + protocol + "; accepted: SASL_SSL, or " + UNENCRYPTED + "=true on a trusted network");
         }
         Map<String, Object> properties = new HashMap<>();
         properties.put(MECHANISM, mechanism);

@@ -64,7 +64,7 @@ public final class SourceProfiles {
         }
         Known found = read(source.profile());
         if (found.profile() == null) {
-            throw new ProfileException("source profile '" + source.profile() + "' " + found.problem());
+            throw new ProfileException(source.profile(), found.problem());
         }
         return found.profile();
     }

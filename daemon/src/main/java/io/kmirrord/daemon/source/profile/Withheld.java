@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source.profile;
 
+import io.kmirrord.statemachine.settings.SettingProblem;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -11,12 +12,12 @@ import java.util.regex.Pattern;
 
 /**
  * Removes the values of a profile from messages, which reach the log, the state topic and the health endpoint. A value that
- * is wrong may be a secret on the wrong line, whatever its key. Stateless.
+ * is wrong may be a secret on the wrong line, whatever its key. Parsers and the JDK quote values inside their messages, so
+ * the redaction has to search the text. Stateless.
  */
 final class Withheld {
     private static final String NOT_SHOWN = "not shown, because it may contain a secret";
     private static final String ACCEPTED = "; accepted: ";
-    private static final String UNKNOWN = " is not a setting; ";
 
     /** Long lists of names that mirrorctl shows anyway, in which the operator must find the wrong one. */
     private static final Set<String> QUOTED = Set.of("topics", "acls.allowed");
@@ -27,13 +28,14 @@ final class Withheld {
     private Withheld() {}
 
     /** Returns a problem of a {@link io.kmirrord.statemachine.settings.SettingsReader} without the value that it quotes. */
-    static String value(String problem, Map<String, String> settings) {
-        String key = problem.split("[: ]", 2)[0];
+    static String value(SettingProblem found, Map<String, String> settings) {
+        String key = found.key();
+        String problem = found.text();
         int accepted = problem.lastIndexOf(ACCEPTED);
-        if (problem.startsWith(key + ": ") && accepted >= 0 && !QUOTED.contains(key)) {
+        if (found.kind() == SettingProblem.Kind.UNPARSABLE && accepted >= 0 && !QUOTED.contains(key)) {
             return key + ": the value is not valid (" + NOT_SHOWN + ")" + problem.substring(accepted);
         }
-        if (problem.startsWith(key + UNKNOWN) && "".equals(settings.get(key))) {
+        if (found.kind() == SettingProblem.Kind.UNKNOWN_KEY && "".equals(settings.get(key))) {
             return "a line has no value and is not a setting (" + NOT_SHOWN + "); remove it, or write KEY=VALUE";
         }
         return problem;
