@@ -34,6 +34,7 @@ final class Connections implements AutoCloseable {
 
     private final SourceConnection source;
     private final SourceAdmin admin;
+    private final SourceCompaction compaction;
     private final DestinationClient here;
     private final ClusterConfigs configsHere;
     private final FetchOptions options;
@@ -54,6 +55,7 @@ final class Connections implements AutoCloseable {
             int maxBytes) {
         this.source = source;
         this.admin = admin;
+        this.compaction = new SourceCompaction(admin.configs());
         this.here = here;
         this.configsHere = configsHere;
         // No waiting for data: a broker that has none says so at once.
@@ -122,17 +124,14 @@ final class Connections implements AutoCloseable {
 
     /** Returns whether the source compacts a topic, or the destination does as the mirror's settings declare. */
     boolean isCompacted(String topic, @Nullable DeclaredConfigs declared) throws InterruptedException {
-        TopicConfigs there = configs(admin.configs(), topic);
+        TopicConfigs there = required(compaction.confirmed(topic));
         return there.isCompacted()
                 || (declared != null && declared.compactsAsExpected(there, configs(configsHere, topic)));
     }
 
     /** Returns whether the source compacts a topic. If its configs cannot be read, it may. */
     boolean mayCompactOnSource(String topic) throws InterruptedException {
-        TopicConfigs configs = Objects.requireNonNull(
-                        await(admin.configs().read(Set.of(topic))).get(topic))
-                .configs();
-        return configs == null || configs.isCompacted();
+        return compaction.isPossible(topic);
     }
 
     /** Returns whether a topic has tiered storage on either side. */
@@ -142,8 +141,11 @@ final class Connections implements AutoCloseable {
     }
 
     private static TopicConfigs configs(ClusterConfigs cluster, String topic) throws InterruptedException {
-        ConfigAnswer answer =
-                Objects.requireNonNull(await(cluster.read(Set.of(topic))).get(topic));
+        return required(
+                Objects.requireNonNull(await(cluster.read(Set.of(topic))).get(topic)));
+    }
+
+    private static TopicConfigs required(ConfigAnswer answer) {
         TopicConfigs configs = answer.configs();
         if (configs == null) {
             throw WireException.found(
