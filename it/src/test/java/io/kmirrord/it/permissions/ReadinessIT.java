@@ -132,7 +132,17 @@ final class ReadinessIT {
         soon().untilAsserted(() ->
                 assertThat(run("mirrorctl --cluster east describe west")).doesNotContain("Not ready for a disaster"));
         assertThat(openItems()).isZero();
+        requireWarningsAboutAGap();
         return printed(first, "use `(.*?)` in a disaster").get(0);
+    }
+
+    /** The store's changelog is compacted and has one partition, so it also looks like a state log. */
+    private static void requireWarningsAboutAGap() throws Exception {
+        run("mirrorctl --cluster east config west --set failover.offset.gap=1000000000");
+        soon().untilAsserted(() -> assertThat(run("mirrorctl --cluster east check west --all"))
+                .containsPattern("changelogs: .*a second Streams instance gets no task.*orders-app-total-changelog")
+                .containsPattern("state-logs: .*orders-app-total-changelog"));
+        run("mirrorctl --cluster east config west --set failover.offset.gap=0");
     }
 
     private static void follow(String report) throws Exception {
