@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,19 +80,7 @@ public record ChangeReport(
 
     /** Returns the same with the recovery point of a consistent failover. */
     public ChangeReport with(RecoveryPoint point) {
-        return new ChangeReport(
-                        verb,
-                        mirror,
-                        phase,
-                        steps,
-                        partitions,
-                        notes,
-                        details,
-                        point,
-                        findings,
-                        loss,
-                        rpoBounds,
-                        layout)
+        return changed(copy -> copy.recoveryPoint = point)
                 .with(
                         RecoveryPointReport.notes(mirror, point),
                         Map.of(RECOVERY_POINT, RecoveryPointReport.summary(point)));
@@ -101,75 +90,33 @@ public record ChangeReport(
     public ChangeReport with(List<String> moreNotes, Map<String, String> moreDetails) {
         Map<String, String> all = new TreeMap<>(details);
         all.putAll(moreDetails);
-        return new ChangeReport(
-                verb,
-                mirror,
-                phase,
-                steps,
-                partitions,
-                Stream.concat(notes.stream(), moreNotes.stream()).toList(),
-                all,
-                recoveryPoint,
-                findings,
-                loss,
-                rpoBounds,
-                layout);
+        return changed(copy -> {
+            copy.notes = Stream.concat(notes.stream(), moreNotes.stream()).toList();
+            copy.details = all;
+        });
     }
 
     /** Returns the same with other results. */
     public ChangeReport withPartitions(List<PartitionResult> results) {
-        return new ChangeReport(
-                verb, mirror, phase, steps, results, notes, details, recoveryPoint, findings, loss, rpoBounds, layout);
+        return changed(copy -> copy.partitions = results);
     }
 
     /** Returns the same with further findings. */
     public ChangeReport withFindings(List<MoveFinding> more) {
-        return new ChangeReport(
-                verb,
-                mirror,
-                phase,
-                steps,
-                partitions,
-                notes,
-                details,
-                recoveryPoint,
-                Stream.concat(findings.stream(), more.stream()).distinct().toList(),
-                loss,
-                rpoBounds,
-                layout);
+        return changed(copy -> copy.findings =
+                Stream.concat(findings.stream(), more.stream()).distinct().toList());
     }
 
     /** Returns the same with the typed form of the loss that its details state. */
     public ChangeReport withLoss(Figure figure, List<RpoBound> bounds) {
-        return new ChangeReport(
-                verb,
-                mirror,
-                phase,
-                steps,
-                partitions,
-                notes,
-                details,
-                recoveryPoint,
-                findings,
-                figure,
-                bounds,
-                layout);
+        return changed(copy -> {
+            copy.loss = figure;
+            copy.rpoBounds = bounds;
+        });
     }
 
     private ChangeReport withLayout(Layout other) {
-        return new ChangeReport(
-                verb,
-                mirror,
-                phase,
-                steps,
-                partitions,
-                notes,
-                details,
-                recoveryPoint,
-                findings,
-                loss,
-                rpoBounds,
-                other);
+        return changed(copy -> copy.layout = other);
     }
 
     /** Returns the same for a move that makes topics writable, with the step that follows its success. */
@@ -277,5 +224,35 @@ public record ChangeReport(
     @Override
     public String print(boolean all) {
         return new ChangeText(this, all).print();
+    }
+
+    private ChangeReport changed(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return new ChangeReport(
+                verb,
+                mirror,
+                phase,
+                steps,
+                copy.partitions,
+                copy.notes,
+                copy.details,
+                copy.recoveryPoint,
+                copy.findings,
+                copy.loss,
+                copy.rpoBounds,
+                copy.layout);
+    }
+
+    /** The components that {@link #changed} can replace. */
+    private final class Copy {
+        private List<PartitionResult> partitions = ChangeReport.this.partitions;
+        private List<String> notes = ChangeReport.this.notes;
+        private Map<String, String> details = ChangeReport.this.details;
+        private @Nullable RecoveryPoint recoveryPoint = ChangeReport.this.recoveryPoint;
+        private List<MoveFinding> findings = ChangeReport.this.findings;
+        private @Nullable Figure loss = ChangeReport.this.loss;
+        private @Nullable List<RpoBound> rpoBounds = ChangeReport.this.rpoBounds;
+        private Layout layout = ChangeReport.this.layout;
     }
 }

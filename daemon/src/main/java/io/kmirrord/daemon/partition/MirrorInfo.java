@@ -68,7 +68,7 @@ record MirrorInfo(
         return Set.copyOf(own);
     }
 
-    /** Returns whether copies must begin anew for settings that changed. The limit and the interval change while they run. */
+    /** Returns whether replication must restart because settings have changed. The limit and the interval change while it runs. */
     boolean beginsAnewAfter(MirrorInfo before) {
         return (settings == null) != (before.settings == null) || !unlimited().equals(before.unlimited());
     }

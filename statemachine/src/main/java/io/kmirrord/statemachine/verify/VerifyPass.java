@@ -4,6 +4,7 @@ package io.kmirrord.statemachine.verify;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * One comparison of a partition's replicas with the source, from its log start to the end that it had when the comparison began;
@@ -71,78 +72,26 @@ public record VerifyPass(
 
     /** Returns the pass after the keys with a hash below {@code hash} were compared. */
     public VerifyPass withKeysTo(int hash) {
-        return new VerifyPass(
-                generation,
-                sinceMs,
-                from,
-                to,
-                end,
-                bytes,
-                excused,
-                differing,
-                differences,
-                problem,
-                endedMs,
-                sourceOnly,
-                hash,
-                followUp);
+        return changed(copy -> copy.keysTo = hash);
     }
 
     /** Returns the pass with the decision whether to repeat it. */
     public VerifyPass withFollowUp(boolean needed) {
-        return new VerifyPass(
-                generation,
-                sinceMs,
-                from,
-                to,
-                end,
-                bytes,
-                excused,
-                differing,
-                differences,
-                problem,
-                endedMs,
-                sourceOnly,
-                keysTo,
-                needed);
+        return changed(copy -> copy.followUp = needed);
     }
 
     /** Returns the pass with its bounds: from the later of {@code start} and what is compared already to {@code last}. */
     public VerifyPass within(long start, long last) {
-        return new VerifyPass(
-                generation,
-                sinceMs,
-                from < 0 ? start : from,
-                Math.max(start, to),
-                last,
-                bytes,
-                excused,
-                differing,
-                differences,
-                problem,
-                endedMs,
-                sourceOnly,
-                keysTo,
-                followUp);
+        return changed(copy -> {
+            copy.from = from < 0 ? start : from;
+            copy.to = Math.max(start, to);
+            copy.end = last;
+        });
     }
 
     /** Returns the pass with the number of older offsets that only the source has. */
     public VerifyPass withSourceOnly(long offsets) {
-        return new VerifyPass(
-                generation,
-                sinceMs,
-                from,
-                to,
-                end,
-                bytes,
-                excused,
-                differing,
-                differences,
-                problem,
-                endedMs,
-                offsets,
-                keysTo,
-                followUp);
+        return changed(copy -> copy.sourceOnly = offsets);
     }
 
     /**
@@ -157,8 +106,7 @@ public record VerifyPass(
         for (CopyDifference one : found) {
             int before = lastOf(all, one.node());
             if (before >= 0 && all.get(before).continues(one)) {
-                CopyDifference begun = all.get(before);
-                all.set(before, new CopyDifference(one.node(), begun.first(), one.last(), one.text()));
+                all.set(before, all.get(before).extendedTo(one.last()));
                 continue;
             }
             count++;
@@ -194,39 +142,43 @@ public record VerifyPass(
 
     /** Returns the pass with what keeps it from comparing; empty for nothing any more. */
     public VerifyPass hindered(String why) {
-        return new VerifyPass(
-                generation,
-                sinceMs,
-                from,
-                to,
-                end,
-                bytes,
-                excused,
-                differing,
-                differences,
-                why,
-                endedMs,
-                sourceOnly,
-                keysTo,
-                followUp);
+        return changed(copy -> copy.problem = why);
     }
 
     /** Returns the pass at its end. */
     public VerifyPass ended(long nowMs) {
+        return changed(copy -> copy.endedMs = nowMs);
+    }
+
+    private VerifyPass changed(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new VerifyPass(
                 generation,
                 sinceMs,
-                from,
-                to,
-                end,
+                copy.from,
+                copy.to,
+                copy.end,
                 bytes,
                 excused,
                 differing,
                 differences,
-                problem,
-                nowMs,
-                sourceOnly,
-                keysTo,
-                followUp);
+                copy.problem,
+                copy.endedMs,
+                copy.sourceOnly,
+                copy.keysTo,
+                copy.followUp);
+    }
+
+    /** The components that {@link #changed} can replace. */
+    private final class Copy {
+        private long from = VerifyPass.this.from;
+        private long to = VerifyPass.this.to;
+        private long end = VerifyPass.this.end;
+        private String problem = VerifyPass.this.problem;
+        private long endedMs = VerifyPass.this.endedMs;
+        private long sourceOnly = VerifyPass.this.sourceOnly;
+        private int keysTo = VerifyPass.this.keysTo;
+        private boolean followUp = VerifyPass.this.followUp;
     }
 }

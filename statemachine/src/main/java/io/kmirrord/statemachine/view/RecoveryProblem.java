@@ -4,7 +4,7 @@ package io.kmirrord.statemachine.view;
 /**
  * The reason why topics have no recent recovery point. Immutable.
  *
- * @param topic the one that causes it; empty if the cause is not known to lie in one topic
+ * @param topic the topic that causes it; empty if no single topic is known to be the cause
  * @param text for operators; can name any topic, group or transactional id of both clusters
  */
 public record RecoveryProblem(RecoveryCause cause, String topic, String text) {
