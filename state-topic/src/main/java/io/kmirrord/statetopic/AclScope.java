@@ -23,6 +23,11 @@ public final class AclScope {
         excludes = settings.excludes().stream().map(Rule::new).toList();
     }
 
+    /** Throws {@link BadPatternException} for the first pattern of these rules that is wrong. */
+    public static void check(List<AclRule> rules) {
+        List<Rule> unused = rules.stream().map(Rule::new).toList();
+    }
+
     /** Returns whether an ACL is in scope. */
     public boolean means(AclBinding acl) {
         return includes.stream().anyMatch(rule -> rule.includes(acl))

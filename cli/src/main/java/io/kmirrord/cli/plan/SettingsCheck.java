@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
-import io.kmirrord.statemachine.settings.AclSettings;
+import io.kmirrord.statemachine.settings.AclRule;
 import io.kmirrord.statemachine.settings.MarkSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.OrderSetting;
@@ -40,7 +40,8 @@ public final class SettingsCheck {
             var problems = new ArrayList<SettingProblem>();
             groups("groups.include", settings.groups().includes(), problems);
             groups("groups.exclude", settings.groups().excludes(), problems);
-            acls(settings.acls(), problems);
+            acls("acls.include", settings.acls().includes(), problems);
+            acls("acls.exclude", settings.acls().excludes(), problems);
             topics(MarkSettings.TOPICS, settings.marks().topics(), problems);
             topics(OrderSetting.KEY, settings.order().entries(), problems);
             return problems;
@@ -60,13 +61,13 @@ public final class SettingsCheck {
         }
     }
 
-    private static void acls(AclSettings settings, List<SettingProblem> problems) {
+    private static void acls(String key, List<AclRule> rules, List<SettingProblem> problems) {
         try {
-            new AclScope(settings);
+            AclScope.check(rules);
         } catch (BadPatternException e) {
             problems.add(new SettingProblem(
-                    "acls.include",
-                    "acls.include, acls.exclude: pattern '" + e.pattern() + "': " + e.why()
+                    key,
+                    key + ": pattern '" + e.pattern() + "': " + e.why()
                             + "; accepted: names, principals, and RE2 patterns of whole ones"));
         }
     }

@@ -15,8 +15,10 @@ import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.plan.SettingsCheck;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.SettingProblem;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -266,5 +268,14 @@ final class ApplyCommandTest {
                     }
                 });
         assertThat(accepted).isPositive();
+    }
+
+    @Test
+    void anInvalidAclPatternIsReportedForItsOwnSetting() {
+        for (String key : List.of("acls.include", "acls.exclude")) {
+            assertThat(SettingsCheck.problems(Map.of("source.profile", "west", key, "topic;a(;*;*;*")))
+                    .map(SettingProblem::key)
+                    .containsExactly(key);
+        }
     }
 }

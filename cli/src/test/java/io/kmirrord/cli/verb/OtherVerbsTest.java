@@ -256,7 +256,7 @@ final class OtherVerbsTest {
                 cluster,
                 cluster.run("config", "west", "--set", "acls.include=topic;a(;READ;ALLOW;User:app"),
                 CliError.BAD_SETTINGS,
-                "acls.include, acls.exclude: pattern 'a('",
+                "acls.include: pattern 'a('",
                 "RE2 patterns");
         refused(
                 cluster,
