@@ -217,15 +217,19 @@ public record FailbackPlan(
                 .withNext(next());
     }
 
+    /** Returns the operator's selection for the reverse mirror, in which a prefix gives the topics other names. */
+    public List<String> selection() {
+        List<String> names = new ArrayList<>(direction.topics());
+        direction.started().forEach(goal -> names.add(goal.topic()));
+        return patterns.isEmpty() || names.stream().allMatch(patterns::matches)
+                ? patterns.texts()
+                : Commands.only(names);
+    }
+
     private String next() {
-        // With a prefix, the reverse mirror has other names for the selected topics.
-        List<String> selection =
-                patterns.isEmpty() || direction.topics().stream().allMatch(patterns::matches)
-                        ? patterns.texts()
-                        : Commands.only(direction.topics());
         return "keep the applications on " + active()
                 + ". To move them back once replication has caught up, run `mirrorctl --cluster " + returned()
-                + " plan switchover " + reverse.name() + Commands.topics(selection) + "`";
+                + " plan switchover " + reverse.name() + Commands.topics(selection()) + "`";
     }
 
     /** Returns the report of a failback that changes nothing. */

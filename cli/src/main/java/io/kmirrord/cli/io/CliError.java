@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.io;
 
+import io.kmirrord.statemachine.settings.Commands;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -339,6 +340,14 @@ public enum CliError {
     /** Returns what an operator does about it. */
     public String remedy() {
         return CliException.withDefaults(VALUE.matcher(remedy).replaceAll("$2"));
+    }
+
+    /** Returns the same for a request whose options are unknown, with words in capitals where they belong. */
+    public String remedyWithPlaceholders() {
+        return CliException.withDefaults(VALUE.matcher(remedy)
+                .replaceAll("$2")
+                .replace(Commands.TOPICS, Commands.topics(Commands.SOME_TOPICS))
+                .replace(CliException.STOP_OPTIONS, " OPTIONS"));
     }
 
     /** Returns the exception, with the values that the text wants. */

@@ -5,6 +5,7 @@ import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.Terminal;
+import io.kmirrord.statemachine.settings.Commands;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,7 +67,12 @@ public record Consent(boolean yes, Terminal terminal) {
      * @throws io.kmirrord.cli.io.CliException NOT_AGREED
      */
     private boolean prompt(Invocation call, String name, String effect) {
-        Optional<String> typed = terminal.ask(effect + System.lineSeparator() + "Type the mirror's name to continue: ");
+        String addressed = call.cluster()
+                .name()
+                .map(cluster -> Commands.on(cluster, effect))
+                .orElse(effect);
+        Optional<String> typed =
+                terminal.ask(addressed + System.lineSeparator() + "Type the mirror's name to continue: ");
         if (typed.isPresent() && !typed.get().trim().equals(call.mirror())) {
             throw CliError.NOT_AGREED.with(
                     name, call.mirror(), "'" + typed.get().trim() + "' is not its name");

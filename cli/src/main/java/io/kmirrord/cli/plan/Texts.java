@@ -13,7 +13,7 @@ public final class Texts {
 
     /** More than ten names in a row, unless they are the value of an option. */
     private static final Pattern LONG_LIST = Pattern.compile(
-            "--[a-z-]+[ =]\\S+|(?<![\\w.-])((?:[\\w.-]++, ?+(?!and )){10,}+[\\w.-]++)(?:[, ]and ([0-9]{1,9}) more)?");
+            "--[a-z-]+[ =](?!--)\\S+|(?<![\\w.-])((?:[\\w.-]++, ?+(?!and )){10,}+[\\w.-]++)(?:[, ]and ([0-9]{1,9}) more)?");
 
     private Texts() {}
 

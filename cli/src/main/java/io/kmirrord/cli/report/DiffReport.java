@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,12 @@ public record DiffReport(
             @Nullable String destination,
             @Nullable String note,
             boolean intended) {
+        private Row withNote(UnaryOperator<String> change) {
+            return note == null
+                    ? this
+                    : new Row(subject, name, kind, source, destination, change.apply(note), intended);
+        }
+
         private static Row of(Difference one) {
             return new Row(
                     one.subject().toString(),
@@ -69,6 +76,18 @@ public record DiffReport(
                 answer.subjects().stream().map(Subject::toString).toList(),
                 answer.differences().stream().map(Row::of).toList(),
                 answer.unread().stream().map(NotRead::of).toList(),
+                more);
+    }
+
+    /** Returns the same after a change of its notes and remedies. Names and values stay as the clusters have them. */
+    public DiffReport withAdvice(UnaryOperator<String> change) {
+        return new DiffReport(
+                mirror,
+                subjects,
+                differences.stream().map(row -> row.withNote(change)).toList(),
+                notRead.stream()
+                        .map(one -> new NotRead(one.subject(), one.side(), one.message(), change.apply(one.whatToDo())))
+                        .toList(),
                 more);
     }
 

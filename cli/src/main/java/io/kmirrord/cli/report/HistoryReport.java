@@ -3,6 +3,7 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Output of {@code history}. Immutable. */
@@ -100,14 +102,17 @@ public record HistoryReport(List<Row> operations) {
      * Returns the text for stdout.
      *
      * @param details whether positions and cuts of each topic are printed
+     * @param addressed adds this cluster to the commands in a result
      */
-    public String print(boolean details) {
+    public String print(boolean details, UnaryOperator<String> addressed) {
         var lines = new ArrayList<String>();
         for (var row : operations) {
             lines.add(row.at + "  " + row.verb + " " + row.mirror + " by " + row.by
                     + (row.topics.isEmpty() ? "" : ": " + Texts.some(row.topics))
                     + (row.omittedTopics == null ? "" : ", and " + row.omittedTopics + " that were not recorded"));
-            lines.add("  " + row.resultLine());
+            // A source's record of a switchover quotes the errors of both clusters.
+            boolean local = !row.verb.equals(UnfinishedSwitchover.VERB);
+            lines.add("  " + (local ? addressed.apply(row.resultLine()) : row.resultLine()));
             row.details.forEach((name, value) -> {
                 // Positions and cuts have their topic behind a dot.
                 if (!name.equals(REJECTED) && (details || (!name.contains(".") && !value.equals("0")))) {

@@ -86,10 +86,8 @@ public final class RpoEffects {
                                 .filter(topic -> !reopening.containsKey(topic))
                                 .toList())
                 .map(names -> "a source that enforces the RPO limit of " + names
-                        + " rejects writes once that time has passed after the stop, until a failback. Only if the applications stay on the source, run `mirrorctl --cluster SOURCE rpo release "
-                        + mirror
-                        + Commands.topics(selection(view, mirror, topics, MirrorSnapshot.of(view, mirror)::sourceName))
-                        + " --force`");
+                        + " rejects writes once that time has passed after the stop, until a failback. Only if the applications stay on the source, run "
+                        + forcedRelease(view, mirror, topics, "SOURCE"));
         Optional<String> open = limited(
                         view,
                         mirror,
@@ -97,6 +95,13 @@ public final class RpoEffects {
                 .map(names -> "warning: the source does not stay closed, because the RPO limit of " + names
                         + " has --release-after; block its clients until the failback");
         return Stream.concat(closed.stream(), open.stream()).reduce((one, two) -> one + "; " + two);
+    }
+
+    /** Returns the command that releases the limits of these topics, and no others, on the named source alone. */
+    public static String forcedRelease(StateView view, String mirror, Collection<String> topics, String source) {
+        return "`mirrorctl --cluster " + source + " rpo release " + mirror
+                + Commands.topics(selection(view, mirror, topics, MirrorSnapshot.of(view, mirror)::sourceName))
+                + " --force`";
     }
 
     /** Returns the names that select the limits of these topics; none if the mirror has no other limit. */

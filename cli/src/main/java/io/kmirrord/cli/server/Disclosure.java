@@ -12,8 +12,10 @@ import io.kmirrord.cli.plan.CutDetails;
 import io.kmirrord.cli.plan.StopDetails;
 import io.kmirrord.cli.report.ChangeReport;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Reasons;
+import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.ComparisonCode;
@@ -151,9 +153,10 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
 
     private JsonNode remedy(JsonNode parent, JsonNode value) {
         if (parent.has("scope")) {
-            // The specific remedy of a finding can quote the coordinator.
-            return TextNode.valueOf(
-                    finding(parent).map(code -> code.remedy(mirror)).orElse(WITHHELD));
+            // The specific remedy of a finding can quote the coordinator, and name hidden topics.
+            return TextNode.valueOf(finding(parent)
+                    .map(code -> code.remedy(new CommandTarget(mirror, Commands.SOME_TOPICS, false)))
+                    .orElse(WITHHELD));
         }
         return parent.has("risk") ? value : sentences(value);
     }
@@ -284,7 +287,7 @@ record Disclosure(Visibility visible, String mirror, boolean quotesCoordinator) 
                                 error.text()
                                         .replace("mirror '%s'", "mirror '" + mirror + "'")
                                         .replaceAll("(%s)+", WITHHELD))
-                        .put("whatToDo", error.remedy()));
+                        .put("whatToDo", error.remedyWithPlaceholders()));
         if (whole.has("cause")) {
             shown.put(
                             "message",

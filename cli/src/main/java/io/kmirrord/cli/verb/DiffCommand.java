@@ -68,7 +68,9 @@ final class DiffCommand extends MirrorVerb {
             if (!outcome.done()) {
                 throw refusal(outcome);
             }
-            return print(DiffReport.of(mirror, new DiffCodec().decode(outcome.details())));
+            DiffReport report = DiffReport.of(mirror, new DiffCodec().decode(outcome.details()));
+            print(report, () -> report.withAdvice(this::addressed).print());
+            return report.exitCode();
         }
     }
 

@@ -47,7 +47,7 @@ final class HistoryCommand extends RequestVerb<History> {
     @Override
     int run(History request, LazyState state) {
         HistoryReport report = request.run(invocation(), state, consent());
-        print(report, () -> report.print(details));
+        print(report, () -> report.print(details, this::addressed));
         return ExitCode.OK;
     }
 }

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
+import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.report.CheckReport;
+import io.kmirrord.cli.report.ErrorReport;
 import io.kmirrord.cli.report.ReadinessReport;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.settings.Precaution;
@@ -211,6 +215,21 @@ final class TeamReasonsTest extends ApiFixture {
         assertThat(run("owner", "POST mirrors/west/check {'strict':true}", "strict")
                         .text())
                 .contains("\"exitCode\":7");
+    }
+
+    @Test
+    void aReplacedRemedyDoesNotActOnTheWholeMirror() {
+        cluster.state.seed(
+                Samples.desired("west", "other", Desired.PAUSED),
+                Samples.state("west", "other", 0, StateName.PAUSED, 4));
+        cluster.topics.put("other", Samples.facts("other", 1));
+        assertThat(send("owner", "GET mirrors/west?topics=other").text())
+                .contains("`mirrorctl resume west --topics TOPICS`");
+
+        ErrorReport failure =
+                ErrorReport.of(CliError.NO_PREVIEW.with("west", QUOTE).selecting(List.of("orders")));
+        assertThat(new Disclosure(Visibility.NONE, "west", true).apply(failure).toString())
+                .contains("`mirrorctl failover MIRROR --topics TOPICS OPTIONS`");
     }
 
     @Test

@@ -6,15 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.io.OutputFormat;
+import io.kmirrord.cli.report.DiffReport;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.view.Clauses;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.RpoPolicy;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
@@ -33,6 +38,10 @@ final class PrintedCommandsTest extends FailedOverClusters {
                 "run `mirrorctl @end-drill m`, keep the applications on the source, and run `mirrorctl @list`",
                 "run `mirrorctl --cluster SOURCE list` or `mirrorctl --bootstrap-server w:1 list`",
                 "More steps: " + Commands.BARE + "mirrorctl @check m",
+                "step: " + Commands.BARE + "kafka-configs.sh --user '`mirrorctl list`'\nrun `mirrorctl @list`",
+                Commands.BARE + "mirrorctl @config m --set 'groups.include=`mirrorctl list`'",
+                Commands.BARE + "mirrorctl --cluster SOURCE list",
+                "group \037mirrorctl list",
                 "the same release for mirrorctl and the daemons",
                 "key=mirrorctl list"
             })
@@ -72,6 +81,70 @@ final class PrintedCommandsTest extends FailedOverClusters {
         assertThat(run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --topics ord.*")
                         .out())
                 .contains("`mirrorctl --cluster west plan switchover east --topics 'ord.*'`");
+    }
+
+    @Test
+    void theSwitchBackKeepsTheSelection() {
+        assertThat(new Scene(false).run("switchover west --topics ord.*").out())
+                .contains("`mirrorctl --cluster west switchover east --topics 'ord.*'`");
+    }
+
+    @Test
+    void theRepairOfAnRpoReversalKeepsTheSelection() {
+        east.state.seed(new RpoPolicy(List.of(new RpoPolicy.Rule(".*", 60_000, 0))).record("west"));
+        assertThat(run(ExitCode.OK, "--cluster east failback west --confirm-loss 12 --topics ord.* --timeout 2s")
+                        .out())
+                .contains("may lack its RPO limits", "`mirrorctl --cluster west rpo set east --topics 'ord.*'`");
+    }
+
+    @Test
+    void aPromptNamesTheCluster() {
+        Scene scene = new Scene(false);
+        scene.east.configs.put("orders", Map.of("cleanup.policy", "compact"));
+        scene.east.type("no");
+        assertThat(scene.run("failover west --offset-gap 5000").err())
+                .containsSubsequence("`mirrorctl --cluster east config west --set", "Type the mirror's name");
+    }
+
+    @Test
+    void theHistoryNamesTheClusterUnlessAResultCanBeAboutThePeer() {
+        for (String verb : List.of("promote", "switchover")) {
+            east.state.seed(
+                    new StateRecord(
+                            new RecordKey.Operation("west", verb),
+                            new RecordValue.Operation(verb, List.of(), "ann", "host", "0.4.0", FakeCluster.NOW_MS, 0)),
+                    new StateRecord(
+                            new RecordKey.OperationOutcome("west", verb),
+                            new RecordValue.Outcome(
+                                    false, verb + ": `mirrorctl list`", 1, FakeCluster.NOW_MS, Map.of())));
+        }
+        assertThat(run(ExitCode.OK, "--cluster east history west").out())
+                .contains("promote: `mirrorctl --cluster east list`", "switchover: `mirrorctl list`");
+    }
+
+    @Test
+    void aDiffNamesTheClusterOnlyInItsAdvice() {
+        DiffReport report = new DiffReport(
+                "west",
+                List.of("groups"),
+                List.of(new DiffReport.Row(
+                        "groups", "`mirrorctl list`", Difference.Kind.DIFFERS, null, null, "`mirrorctl sync`", false)),
+                List.of(new DiffReport.NotRead("acls", "source", "invalid", "`mirrorctl config`")),
+                Map.of());
+        assertThat(report.withAdvice(text -> Commands.on("east", text)).print())
+                .contains("`mirrorctl list`", "`mirrorctl --cluster east sync`", "`mirrorctl --cluster east config`");
+    }
+
+    @Test
+    void aControlCharacterInANameIsNoMarkup() {
+        assertThat(east.run("describe", "a\037b").err()).contains("u001fb");
+    }
+
+    @Test
+    void noDocumentRepeatsTheClausesOfAnItem() {
+        Skipped item = Skipped.topic("orders", "NO_TOPIC", "is gone; stop it", new Clauses("is gone", "stop it"));
+        assertThat(List.of(OutputFormat.JSON, OutputFormat.YAML))
+                .allSatisfy(format -> assertThat(format.document(item)).containsOnlyOnce("is gone"));
     }
 
     @Test

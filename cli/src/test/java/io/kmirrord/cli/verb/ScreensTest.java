@@ -314,5 +314,7 @@ final class ScreensTest {
         assertThat(Texts.withShortLists("would start " + names + ",and 7 more; would truncate $1"))
                 .endsWith("t8, t9 and 19997 more; would truncate $1");
         assertThat(Texts.withShortLists("run start --topics " + names)).endsWith(names);
+        assertThat(Texts.withShortLists("run failover --consistent --exclude " + names))
+                .endsWith(names);
     }
 }

@@ -80,7 +80,9 @@ public record SourceChecks(SourceClients sources, Starts starts, String stateTop
         } catch (SettingsException | BadPatternException e) {
             Findings findings = new Findings();
             findings.add(
-                    "settings", String.valueOf(e.getMessage()), "correct the mirror's settings with mirrorctl config");
+                    "settings",
+                    String.valueOf(e.getMessage()),
+                    "correct the mirror's settings with `mirrorctl config`");
             return findings;
         }
     }

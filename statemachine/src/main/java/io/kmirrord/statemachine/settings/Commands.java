@@ -15,11 +15,17 @@ public final class Commands {
     /** In a template, stands for the {@link #topics} option of the operator's selection. */
     public static final String TOPICS = "{topics}";
 
-    /** Starts a {@link #bare} command. The console removes it. */
-    public static final String BARE = "\037";
+    /** A selection for the operator to replace. */
+    public static final List<String> SOME_TOPICS = List.of("TOPICS");
+
+    /** Starts a {@link #bare} command. The console removes it. No name that was decoded from UTF-8 has an unpaired surrogate. */
+    public static final String BARE = "\037" + Character.MIN_LOW_SURROGATE;
 
     private static final String PROGRAM = "mirrorctl ";
-    private static final Pattern START = Pattern.compile("(?<=[`" + BARE + "])" + PROGRAM + "(?!--)");
+
+    /** Also matches the arguments of a bare command, in which a backtick is part of a name. */
+    private static final Pattern START = Pattern.compile("(`|" + BARE + ")((?<=`)" + PROGRAM + "(?!--)|(?<!`).*)");
+
     private static final Pattern PLAIN = Pattern.compile("[\\w.,:=@/-]+");
     private static final int MOST_NAMES = 10;
 
@@ -27,7 +33,14 @@ public final class Commands {
 
     /** Returns a message from a cluster, with {@code --cluster} in each command that does not name a cluster yet. */
     public static String on(String cluster, String message) {
-        return START.matcher(message).replaceAll(Matcher.quoteReplacement(PROGRAM + "--cluster " + cluster + " "));
+        return START.matcher(message)
+                .replaceAll(found -> Matcher.quoteReplacement(found.group(1) + withCluster(cluster, found.group(2))));
+    }
+
+    private static String withCluster(String cluster, String command) {
+        return command.startsWith(PROGRAM) && !command.startsWith(PROGRAM + "--")
+                ? PROGRAM + "--cluster " + cluster + " " + command.substring(PROGRAM.length())
+                : command;
     }
 
     /** Marks a command that ends its line and is printed without backticks. Only for the console, not for documents or records. */
@@ -48,6 +61,6 @@ public final class Commands {
     /** Returns a selection of no other topics than these. For none or more than ten, it is a placeholder for the operator to replace. */
     public static List<String> only(Collection<String> topics) {
         List<String> names = topics.stream().distinct().sorted().toList();
-        return names.isEmpty() || names.size() > MOST_NAMES ? List.of("TOPICS") : names;
+        return names.isEmpty() || names.size() > MOST_NAMES ? SOME_TOPICS : names;
     }
 }

@@ -64,7 +64,8 @@ public record FailbackRun(
                 confirmConsumers,
                 report -> plan.review(report).withFindings(findings).withFindings(ofReverseMirror(returned, report)));
 
-        return new RpoReversal(call, pair, plan.direction(), plan.reverse().name(), change.timeout()).after(started);
+        return new RpoReversal(call, pair, plan.direction(), plan.reverse().name(), change.timeout())
+                .after(started, plan.selection());
     }
 
     private List<MoveFinding> ofReverseMirror(Destination returned, ChangeReport started) {

@@ -36,8 +36,12 @@ import java.util.TreeSet;
  * the clusters then enforce and prove each limit once its topic has caught up. For one thread; blocks.
  */
 public record RpoReversal(Invocation call, ClusterPair pair, Direction direction, String reverse, Duration timeout) {
-    /** Returns the report of the reversal with notes on the limits. A failure is a warning, because the reversal is complete. */
-    public ChangeReport after(ChangeReport report) {
+    /**
+     * Returns the report of the reversal with notes on the limits. A failure is a warning, because the reversal is complete.
+     *
+     * @param selection the operator's, in the reverse mirror's names; empty for all topics
+     */
+    public ChangeReport after(ChangeReport report, List<String> selection) {
         List<String> notes = new ArrayList<>();
         try {
             Destination source = pair.of(direction.active()).change(opened -> opened);
@@ -61,7 +65,8 @@ public record RpoReversal(Invocation call, ClusterPair pair, Direction direction
             }
         } catch (FailedException | CliException e) {
             notes.add("warning: the new direction may lack its RPO limits (" + e.getMessage()
-                    + "); run `mirrorctl --cluster " + direction.returned().name() + " rpo set " + reverse + "`");
+                    + "); run `mirrorctl --cluster " + direction.returned().name() + " rpo set " + reverse
+                    + Commands.topics(selection) + "`");
         }
         return report.with(notes, Map.of());
     }

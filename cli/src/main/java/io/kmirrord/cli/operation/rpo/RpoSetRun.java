@@ -418,13 +418,13 @@ public final class RpoSetRun extends RpoRun {
     private List<String> notes(
             Destination here, String source, Map<RpoPolicy.Rule, List<String>> groups, Set<String> principals) {
         List<String> names = groups.values().stream().flatMap(List::stream).toList();
+        String release = here.read(view -> RpoEffects.forcedRelease(view, call.mirror(), names, source));
         List<String> notes = new ArrayList<>();
         groups.keySet().stream()
                 .map(rule -> rule.releaseAfterMs() > 0
                         ? "warning: with --release-after, the source does not stay closed after a failover, and a failover states a bound only within "
                                 + (rule.releaseAfterMs() - Limit.LEADERSHIP_MS) / 1_000 + " s of the last confirmation"
-                        : "if the destination is lost, the source rejects writes until you run `mirrorctl --cluster "
-                                + source + " rpo release " + call.mirror() + " --force`")
+                        : "if the destination is lost, the source rejects writes until you run " + release)
                 .distinct()
                 .forEach(notes::add);
         Map<String, Integer> minInSync = here.minInSync(names);

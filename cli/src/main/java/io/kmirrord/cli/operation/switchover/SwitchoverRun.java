@@ -472,7 +472,8 @@ public final class SwitchoverRun {
         ChangeReport reversed = incomplete(() -> pair.peer()
                 .change(source -> new Reversal(call.notingOn(pair.peer().name()), VERB, change, source, reverse)
                         .start(planned.direction(), 0, false, review)));
-        return new RpoReversal(call, pair, planned.direction(), reverse.name(), change.timeout()).after(reversed);
+        return new RpoReversal(call, pair, planned.direction(), reverse.name(), change.timeout())
+                .after(reversed, patterns.texts());
     }
 
     /** Runs a step after the commit. The hints of other commands, such as --confirm-loss, do not apply to its failures. */

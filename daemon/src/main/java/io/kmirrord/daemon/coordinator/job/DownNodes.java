@@ -61,6 +61,6 @@ public record DownNodes(Set<Integer> ignored, Set<Integer> equipped, boolean sta
         return down.isEmpty()
                 ? ""
                 : ". To continue without a node whose process is stopped, add its id to the mirror setting "
-                        + MirrorSettings.IGNORED_NODES + " with mirrorctl config; down: " + down;
+                        + MirrorSettings.IGNORED_NODES + " with `mirrorctl config`; down: " + down;
     }
 }

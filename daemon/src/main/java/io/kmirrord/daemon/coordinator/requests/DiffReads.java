@@ -107,7 +107,7 @@ record DiffReads(
                 subject,
                 Side.DESTINATION,
                 "the mirror's settings are invalid" + why,
-                "run mirrorctl config " + facts.mirror().mirror() + " to show them, and correct them with --set")));
+                "run `mirrorctl config " + facts.mirror().mirror() + "` to show them, and correct them with --set")));
     }
 
     private <T> Reading<T> there(Function<SourceAdmin, T> question) {

@@ -59,7 +59,7 @@ final class PromotionReport {
         String found = joined(texts, IN_MESSAGE, "; ");
         String message = code != ComparisonCode.LAG
                 ? "partitions that are not replicating cannot catch up: " + found
-                        + ". Run mirrorctl recover or mirrorctl resume first, or omit their topics with --topics"
+                        + ". Run `mirrorctl recover` or `mirrorctl resume` for them first, or omit their topics with --topics"
                 : (timedOut ? "timed out: " : "") + found;
         List<ObstacleLines.Line> lines = sorted.stream()
                 .map(one -> new ObstacleLines.Line(one.cause(), line(one.text())))

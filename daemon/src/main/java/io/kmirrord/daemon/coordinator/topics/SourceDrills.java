@@ -52,7 +52,7 @@ public final class SourceDrills {
                                         RefusalCode.IN_ANOTHER_MIRROR,
                                         name,
                                         "is stopped on the source for a drill of its mirror from this cluster")
-                                .advising("run" + " mirrorctl end-drill on the source"));
+                                .advising("run `mirrorctl --cluster SOURCE end-drill` for it"));
             }
         });
         return refused;

@@ -152,7 +152,7 @@ public final class StartScope {
                 missing.put(
                         name,
                         Refusal.topic(RefusalCode.NO_TOPIC, name, "is excluded by " + excludeTexts)
-                                .advising("remove the exclusion with mirrorctl config --remove-exclude"));
+                                .advising("remove the exclusion with `mirrorctl config --remove-exclude`"));
             } else if (source.copies().containsKey(name)) {
                 missing.put(
                         name,

@@ -86,7 +86,7 @@ final class TopicCheck {
 
     /** Returns the remedy for another topic of the same name. A deletion alone does not help while a client recreates it. */
     static String replacement(String topic) {
-        return "If a client auto-created it and it was never written to, run mirrorctl start with --topics " + topic
+        return "If a client auto-created it and it was never written to, run `mirrorctl start` with --topics " + topic
                 + " --replace-empty. If it has records that are not needed, stop its producers and delete it first."
                 + " Otherwise exclude it";
     }

@@ -82,7 +82,7 @@ public final class TopicIdentity {
                         "was deleted on the destination, and another topic now has its name")
                 .advising(
                         stopped
-                                ? "exclude it, or see what mirrorctl start --topics " + topic
+                                ? "exclude it, or see what `mirrorctl start` with --topics " + topic
                                         + " --dry-run reports if its applications use the source"
                                 : "stop it in this mirror with --topics. " + TopicCheck.replacement(topic));
     }

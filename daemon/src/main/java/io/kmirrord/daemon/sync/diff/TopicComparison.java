@@ -89,7 +89,7 @@ public record TopicComparison(
                             name,
                             "topic id " + TopicIds.toText(there.id()),
                             "topic id " + TopicIds.toText(own.id()),
-                            "a different topic with the same name; stop it if it was started. If the destination topic was never written to, run mirrorctl start with --replace-empty; otherwise, if the records of one of the two are not needed, delete that one and start the topic again"));
+                            "a different topic with the same name; stop it if it was started. If the destination topic was never written to, run `mirrorctl start` for it with --replace-empty; otherwise, if the records of one of the two are not needed, delete that one and start the topic again"));
         } else if (there.partitions() != own.partitions()) {
             found.add(differs(
                     name,
@@ -124,15 +124,15 @@ public record TopicComparison(
         }
         if (desired != null) {
             return "desired state " + desired
-                    + ", but not yet created or deleted on the destination; mirrorctl describe shows which";
+                    + ", but not yet created or deleted on the destination; `mirrorctl describe` shows which";
         }
-        return elsewhere.getOrDefault(name, "not started: mirrorctl start or topic discovery creates it");
+        return elsewhere.getOrDefault(name, "not started: `mirrorctl start` or topic discovery creates it");
     }
 
     private String local(String name) {
         return elsewhere.getOrDefault(
                 name,
-                "a destination topic with this name that is not part of the mirror; mirrorctl start reports"
+                "a destination topic with this name that is not part of the mirror; `mirrorctl start` reports"
                         + " whether it can be mirrored");
     }
 }
