@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Owns the actors of its partitions. Its state is confined to its queue; methods post and are thread-safe. */
 final class EngineShard implements AutoCloseable {
-
     private static final Duration LOG_STARTS = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofSeconds(1);
 

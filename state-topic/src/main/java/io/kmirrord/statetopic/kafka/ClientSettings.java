@@ -30,6 +30,7 @@ public final class ClientSettings {
     private static final int REQUEST_TIMEOUT_MS = 4_000;
 
     private static final int SHORT_FETCH_WAIT_MS = 40;
+    private static final int LONG_FETCH_WAIT_MS = 1_500;
     private static final int TRANSACTION_LINGER_MS = 500;
 
     /** Of other clients with the same file of properties; they would change what ours do. */
@@ -76,6 +77,16 @@ public final class ClientSettings {
     public static Map<String, Object> briefConsumer(StateTopicConfig config) {
         Map<String, Object> settings = consumer(config);
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, SHORT_FETCH_WAIT_MS);
+        return settings;
+    }
+
+    /**
+     * Of a consumer that stays open. Every daemon polls every leader of the state topic, and most responses are empty. A record ends the
+     * wait immediately, but a partition with a new leader can wait this long for the request in flight.
+     */
+    public static Map<String, Object> lastingConsumer(StateTopicConfig config) {
+        Map<String, Object> settings = consumer(config);
+        settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, LONG_FETCH_WAIT_MS);
         return settings;
     }
 

@@ -102,11 +102,14 @@ public final class Opening {
         TopicMonitor monitor = new TopicMonitor(admin, config, CHECK_TIMEOUT);
         Set<Integer> partitions = partitions(monitor);
         Map<Integer, Long> starts = offsets(monitor, partitions, OffsetSpec.earliest());
-        boolean brief = use == Use.BRIEF || use == Use.READABLE;
+        Map<String, Object> settings = switch (use) {
+            case LASTING -> ClientSettings.lastingConsumer(config);
+            case CURRENT -> ClientSettings.consumer(config);
+            case BRIEF, READABLE -> ClientSettings.briefConsumer(config);
+        };
         RecordIntake intake = new RecordIntake();
         HealthRules judge = new HealthRules(config.stateTopic(), topic.id(), starts, PATIENCE_MS);
-        try (LogReader reader = new LogReader(RoutedClients.consumer(
-                brief ? ClientSettings.briefConsumer(config) : ClientSettings.consumer(config)))) {
+        try (LogReader reader = new LogReader(RoutedClients.consumer(settings))) {
             reader.begin(config.stateTopic(), starts);
             Optional<HangingTransactions> transactions = config.isOfDaemon()
                     ? Optional.of(new HangingTransactions(

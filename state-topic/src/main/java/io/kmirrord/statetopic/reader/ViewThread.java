@@ -128,7 +128,9 @@ final class ViewThread {
             inbox.await(POLL);
             return;
         }
-        LogReader.Turn turn = reader.turn(POLL);
+        // Records and tasks end the poll, so only deadlines need a short one.
+        long idleMs = barriers.open().isEmpty() ? nextCheckMs - nowMs() : 0;
+        LogReader.Turn turn = reader.turn(Duration.ofMillis(Math.max(POLL.toMillis(), idleMs)));
         List<StateRecord> records = newestOnly ? intake.takeNewest(turn.records()) : intake.take(turn.records());
         reader.advance();
         if (!records.isEmpty()) {
