@@ -239,8 +239,8 @@ final class Truncations implements Benchmark {
                 values.put(Speed.quantity(command, SECONDS), (System.nanoTime() - startNanos) / 1e9);
                 // A follower that left the ISR can still be truncating.
                 eastTopics.awaitInSync(topic);
-                values.put(Speed.quantity(command, NEIGHBOUR), Latency.percentile(neighbour.flushAndTake(), 100));
-                values.put(Speed.quantity(command, CONTROL), Latency.percentile(control.flushAndTake(), 100));
+                values.put(Speed.quantity(command, NEIGHBOUR), worstMs("neighbour", neighbour));
+                values.put(Speed.quantity(command, CONTROL), worstMs("control", control));
             }
             IsrShrinks shrinks = IsrShrinks.of(east.cluster(), mirrorTopics).since(before);
             values.put(Speed.quantity(command, OTHERS), (double) shrinks.others());
@@ -248,6 +248,17 @@ final class Truncations implements Benchmark {
             values.put(Speed.quantity(command, FENCINGS), (double) shrinks.fencings());
             check.run();
             run.record(shape.text(), values, round, false);
+        }
+
+        /** Also notes the position of the worst write, which shows the step of the command that delayed it. */
+        private double worstMs(String name, PacedProducer producer) {
+            long[] nanos = producer.flushAndTake();
+            int worst = 0;
+            for (int index = 1; index < nanos.length; index++) {
+                worst = nanos[index] > nanos[worst] ? index : worst;
+            }
+            run.note("the " + name + "'s worst write was number " + (worst + 1) + " of " + nanos.length);
+            return Latency.percentile(nanos, 100);
         }
 
         private void requireCommitted(long fromOffset, int perPartition) {
