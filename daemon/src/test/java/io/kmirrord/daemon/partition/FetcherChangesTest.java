@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.partition;
+
+import static io.kmirrord.daemon.partition.FetcherChanges.AT_ONCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kmirrord.statemachine.Effect;
+import io.kmirrord.statemachine.EffectId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class FetcherChangesTest {
+    private final FetcherChanges changes = new FetcherChanges();
+    private final List<CompletableFuture<String>> sent = new ArrayList<>();
+
+    private List<CompletableFuture<String>> raise(int partitions, int minEpoch) {
+        Effect.RaiseEpoch effect = new Effect.RaiseEpoch(new EffectId(1, 7, 1), minEpoch);
+        return Stream.generate(() -> changes.pace(effect, this::send))
+                .limit(partitions)
+                .toList();
+    }
+
+    private CompletableFuture<String> send() {
+        CompletableFuture<String> response = new CompletableFuture<>();
+        sent.add(response);
+        return response;
+    }
+
+    @Test
+    void eachResponseOrFailureAdmitsOneMore() {
+        List<CompletableFuture<String>> results = raise(100, 8);
+        assertThat(sent).hasSize(AT_ONCE);
+
+        sent.get(0).completeExceptionally(new IllegalStateException("no controller"));
+        sent.get(AT_ONCE).complete("raised");
+
+        assertThat(sent).hasSize(AT_ONCE + 2);
+        assertThat(results.get(0)).isCompletedExceptionally();
+        assertThat(results.get(AT_ONCE)).isCompletedWithValue("raised");
+    }
+
+    @Test
+    void theRaisesOfAStopDoNotWait() {
+        raise(100, 8);
+        raise(100, 1 << 20);
+
+        assertThat(sent).hasSize(AT_ONCE + 100);
+    }
+}
