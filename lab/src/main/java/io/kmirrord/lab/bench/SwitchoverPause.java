@@ -46,15 +46,19 @@ final class SwitchoverPause implements Benchmark {
         }
         clusters.startSourceDaemons();
         site.mirror(List.of(TOPIC), Duration.ofMinutes(2), progress);
-        try (OrderProducer producer = new OrderProducer(clusters.pointTo(site.source()), TOPIC, PARTITIONS, "")) {
-            producer.write(PARTITIONS);
-            producer.keepWriting();
-            for (int round = 0; round <= run.rounds(3) && run.hasTime(); round++) {
-                for (KafkaCluster next : List.of(site.destination(), site.source())) {
+        for (int round = 0; round <= run.rounds(3) && run.hasTime(); round++) {
+            for (KafkaCluster next : List.of(site.destination(), site.source())) {
+                KafkaCluster active = next.equals(site.source()) ? site.destination() : site.source();
+                // A producer that returned within seconds would wait for its own rejected batches
+                // (hazards.md#overtaken-retries).
+                try (OrderProducer producer = new OrderProducer(clusters.pointTo(active), TOPIC, PARTITIONS, "")) {
+                    producer.write(PARTITIONS);
+                    producer.keepWriting();
                     producer.longestWait();
                     clusters.switchTo(next, progress);
                     double seconds = producer.longestWait().toMillis() / 1000.0;
                     run.record(PARTITIONS + " partitions", PAUSE, round, round > 0, seconds);
+                    producer.finish();
                 }
             }
         }
