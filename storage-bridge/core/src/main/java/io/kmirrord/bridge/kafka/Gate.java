@@ -51,6 +51,10 @@ final class Gate {
         if (origin != AppendOrigin.CLIENT) {
             return verdict;
         }
+        if (verdict == null && rejected.wouldOvertake(log, records)) {
+            verdict = new NotEnoughReplicasException(
+                    "an earlier batch of this producer was rejected while the partition was closed; retry in order");
+        }
         if (verdict instanceof NotEnoughReplicasException) {
             try {
                 rejected.note(log.topicPartition(), records);
@@ -58,10 +62,7 @@ final class Gate {
                 return undecided(log, t);
             }
         }
-        return verdict == null && rejected.wouldOvertake(log, records)
-                ? new NotEnoughReplicasException(
-                        "an earlier batch of this producer was rejected while the partition was closed; retry in order")
-                : verdict;
+        return verdict;
     }
 
     private @Nullable Object verdict(UnifiedLog log, Object records, int leaderEpoch, AppendOrigin origin) {

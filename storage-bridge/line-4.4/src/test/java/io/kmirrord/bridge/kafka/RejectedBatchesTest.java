@@ -131,6 +131,43 @@ final class RejectedBatchesTest {
         assertThat(passes(batch(1))).isTrue();
     }
 
+    /** The producer retried batch 0 on the other cluster, and has been switched back. */
+    @Test
+    void theOrderIsKeptWhenTheWaitEndsBetweenTwoBatches() {
+        rejected.note(ORDERS, batch(0));
+        nowMs = RejectedBatches.KEEP_MS - 1;
+        assertThat(passes(batch(7))).isFalse();
+
+        nowMs++;
+        rejected.expire();
+
+        assertThat(passes(batch(8))).isFalse();
+        assertThat(passes(batch(7))).isTrue();
+    }
+
+    @Test
+    void theOrderIsKeptWhenTheFirstBatchIsAcknowledgedFromTheLog() {
+        fence("STOPPING");
+        assertThat(passes(batch(0))).isFalse();
+        assertThat(passes(batch(1))).isFalse();
+        fence("STOPPED");
+
+        rejected.acknowledged(ORDERS, batch(0));
+
+        assertThat(passes(batch(2))).isFalse();
+        assertThat(passes(batch(1))).isTrue();
+    }
+
+    @Test
+    void theFirstBatchIsKeptHoweverManyFollow() {
+        for (int sequence = 0; sequence < 100; sequence++) {
+            rejected.note(ORDERS, batch(sequence));
+        }
+
+        assertThat(passes(batch(1))).isFalse();
+        assertThat(passes(batch(0))).isTrue();
+    }
+
     @Test
     void theNumberOfProducersIsBoundedUntilTheyExpire() {
         for (int other = 1; other <= RejectedBatches.MOST; other++) {
