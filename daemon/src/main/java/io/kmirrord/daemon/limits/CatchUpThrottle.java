@@ -13,6 +13,9 @@ final class CatchUpThrottle {
     /** Fewer are not taken for clients: daemons write states and heartbeats. */
     static final int FEWEST_PER_SECOND = 10;
 
+    /** A producer that waits for slow responses also sends few requests. It has left only if that lasts at the lowest limit. */
+    static final int QUIET_SECONDS = 5;
+
     static final long LEAST_BYTES = 4_000_000;
     private static final double LEAST_PART = 0.1;
 
@@ -42,6 +45,7 @@ final class CatchUpThrottle {
     private double fastest;
     private double limit;
     private int calls;
+    private int quietSeconds;
     private boolean starting = true;
 
     /**
@@ -58,9 +62,11 @@ final class CatchUpThrottle {
         fastest = Math.max(fastest, speed);
         double least = Math.max(LEAST_BYTES, fastest * LEAST_PART);
         if (requests < FEWEST_PER_SECOND * seconds) {
-            limit = 0;
-            return 0;
+            limit = limit > 0 && ++quietSeconds < QUIET_SECONDS ? least : 0;
+            starting = false;
+            return (long) limit;
         }
+        quietSeconds = 0;
         double ms = Math.sqrt((double) Math.max(0, squaredMs) / requests) + ROUNDING_MS;
         if (usualMs < 0) {
             usualMs = ms;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies beside producers of a simulated broker, second by second. */
 final class CatchUpThrottleTest {
@@ -67,8 +69,21 @@ final class CatchUpThrottleTest {
         run(10);
         assertThat(run(600)).isBetween(0.7 * harmful, 1.4 * harmful);
         requests = 0;
-        run(1);
+        run(CatchUpThrottle.QUIET_SECONDS);
         assertThat(run(10)).isEqualTo(possible);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5})
+    void producersThatAreSlowedToFewRequestsDoNotLiftTheLimit(int answered) {
+        run(30);
+        requests = answered;
+        run(1);
+
+        assertThat(run(2)).isLessThan(harmful / 2);
+        requests = 500;
+        assertThat(run(1)).isLessThan(harmful / 2);
+        assertThat(run(600)).isBetween(0.7 * harmful, 1.4 * harmful);
     }
 
     @Test

@@ -84,7 +84,8 @@ final class CatchUp implements Benchmark {
     }
 
     private static void measure(Run run, Cleanup cleanup, Shape shape) {
-        Jvms jvms = run.results().smoke() ? Jvms.FIRST_TIER : Jvms.SMALL;
+        // The second compilers of seven JVMs would keep a small machine busy for the whole run.
+        Jvms jvms = run.results().smoke() || shape.replicas() > 1 ? Jvms.FIRST_TIER : Jvms.SMALL;
         Testbed testbed =
                 Testbed.start(Network.NEAR, 1, shape.replicas(), jvms, Map.of(), Run.folder(cleanup), cleanup);
         Topic other = testbed.destinationTopics().spread("other", shape.partitions(), shape.replicas());
