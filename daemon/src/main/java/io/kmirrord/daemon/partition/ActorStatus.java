@@ -67,10 +67,16 @@ public record ActorStatus(
                 current ? SourceEnd.Basis.CONFIRMED : SourceEnd.Basis.UNCONFIRMED);
     }
 
-    /** Returns the high watermark on the destination, -1 if it is not known. */
+    /**
+     * Returns the high watermark on the destination, -1 if it is not known. That is not refreshed once replication is interrupted, so the
+     * end of the confirmed appends replaces it then.
+     */
     public long localEnd() {
         Progress present = progress;
-        return present == null ? -1 : present.log().highWatermark();
+        if (present == null) {
+            return -1;
+        }
+        return phase == CopyPhase.COPYING ? present.log().highWatermark() : present.confirmedEnd();
     }
 
     /** Offsets that the source was ahead when it last answered, -1 if not known, or if the copy is final. */
