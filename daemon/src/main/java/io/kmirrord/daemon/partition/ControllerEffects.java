@@ -21,7 +21,6 @@ final class ControllerEffects {
     private final ControllerCalls controller;
     private final BridgeEffects local;
     private final FencesInForce inForce;
-    private final FetcherChanges fetcherChanges = new FetcherChanges();
 
     ControllerEffects(ControllerCalls controller, BridgeEffects local, FencesInForce inForce) {
         this.controller = controller;
@@ -89,13 +88,11 @@ final class ControllerEffects {
     }
 
     CompletableFuture<Event> raiseEpoch(MirrorPartition partition, Effect.RaiseEpoch effect) {
-        CompletableFuture<Response.Written> raised = fetcherChanges.pace(
-                effect,
-                () -> controller.raiseEpoch(
-                        partition.id().topicId(),
-                        partition.ref(effect.id()),
-                        partition.id().partition(),
-                        effect.minEpoch()));
+        CompletableFuture<Response.Written> raised = controller.raiseEpoch(
+                partition.id().topicId(),
+                partition.ref(effect.id()),
+                partition.id().partition(),
+                effect.minEpoch());
         return coded(effect.id(), raised).thenApply(written -> new Event.EpochRaised(effect.id()));
     }
 

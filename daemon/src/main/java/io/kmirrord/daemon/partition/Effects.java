@@ -22,6 +22,7 @@ final class Effects {
 
     private final BridgeEffects local;
     private final TruncationPacer truncations;
+    private final FetcherChanges fetcherChanges = new FetcherChanges();
     private final MarkEffects marks;
     private final SourceEffects source;
     private final ControllerEffects controller;
@@ -63,14 +64,16 @@ final class Effects {
                 : answered(partition, effect).thenApply(Optional::of);
     }
 
-    /** See {@link TruncationPacer#expedite}. */
+    /** Hastens the paced effect of a partition, if any, because a stop waits for it. */
     void expedite(MirrorPartition partition) {
         truncations.expedite(partition);
+        fetcherChanges.expedite(partition);
     }
 
-    /** See {@link TruncationPacer#withdraw}. */
+    /** Cancels the paced effect of a partition, unless it has been sent. */
     void withdraw(MirrorPartition partition) {
         truncations.withdraw(partition);
+        fetcherChanges.withdraw(partition);
     }
 
     /** See {@link BridgeEffects#cleanerLimit}. */
@@ -106,7 +109,7 @@ final class Effects {
             return allowed.thenCompose(nothing -> controller.putFence(partition, it));
         }
         if (effect instanceof Effect.RaiseEpoch it) {
-            return controller.raiseEpoch(partition, it);
+            return fetcherChanges.pace(partition, it, () -> controller.raiseEpoch(partition, it));
         }
         if (effect instanceof Effect.OpenPartition it) {
             // Before clients may write, and after STOPPING is recorded: who syncs offsets reads that first.

@@ -4,8 +4,11 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.statemachine.Effect;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -19,16 +22,35 @@ final class FetcherChanges {
     private final Queue<CompletableFuture<?>> latest =
             new ArrayDeque<>(Collections.nCopies(AT_ONCE, CompletableFuture.completedFuture(true)));
 
-    /** Sends a raise by one in its turn, and any other immediately. {@code send} must not block. */
-    <T> CompletableFuture<T> pace(Effect.RaiseEpoch effect, Supplier<CompletableFuture<T>> send) {
-        return effect.minEpoch() == effect.id().leaderEpoch() + 1 ? enqueue(send) : send.get();
+    private final Map<MirrorPartition, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
+
+    /** Sends a raise by one in its turn, and any other immediately. A partition has one raise at a time. {@code send} must not block. */
+    <T> CompletableFuture<T> pace(
+            MirrorPartition partition, Effect.RaiseEpoch effect, Supplier<CompletableFuture<T>> send) {
+        return effect.minEpoch() == effect.id().leaderEpoch() + 1 ? enqueue(partition, send) : send.get();
     }
 
-    private synchronized <T> CompletableFuture<T> enqueue(Supplier<CompletableFuture<T>> send) {
+    /** Sends a partition's queued raise, if any, immediately, because a stop waits for it. */
+    void expedite(MirrorPartition partition) {
+        Optional.ofNullable(turns.remove(partition)).ifPresent(turn -> turn.complete(null));
+    }
+
+    /** Cancels a partition's queued raise, if any. */
+    void withdraw(MirrorPartition partition) {
+        Optional.ofNullable(turns.remove(partition)).ifPresent(turn -> turn.cancel(false));
+    }
+
+    private synchronized <T> CompletableFuture<T> enqueue(
+            MirrorPartition partition, Supplier<CompletableFuture<T>> send) {
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        turns.put(partition, turn);
+        CompletableFuture<T> result = turn.thenCompose(due -> send.get());
         // The predecessor's failure goes to its own caller.
-        CompletableFuture<T> result =
-                latest.remove().handle((response, problem) -> send).thenCompose(Supplier::get);
-        latest.add(result);
+        CompletableFuture<Boolean> reached = latest.remove().handle((response, problem) -> {
+            turns.remove(partition, turn);
+            return turn.complete(null);
+        });
+        latest.add(CompletableFuture.allOf(reached, result));
         return result;
     }
 }

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
+import io.kmirrord.statemachine.PartitionId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class FetcherChangesTest {
@@ -18,9 +20,13 @@ final class FetcherChangesTest {
 
     private List<CompletableFuture<String>> raise(int partitions, int minEpoch) {
         Effect.RaiseEpoch effect = new Effect.RaiseEpoch(new EffectId(1, 7, 1), minEpoch);
-        return Stream.generate(() -> changes.pace(effect, this::send))
-                .limit(partitions)
+        return IntStream.range(0, partitions)
+                .mapToObj(number -> changes.pace(partition(number), effect, this::send))
                 .toList();
+    }
+
+    private static MirrorPartition partition(int number) {
+        return new MirrorPartition(new PartitionId("west", new UUID(1, 2), number), "orders");
     }
 
     private CompletableFuture<String> send() {
@@ -48,5 +54,28 @@ final class FetcherChangesTest {
         raise(100, 1 << 20);
 
         assertThat(sent).hasSize(AT_ONCE + 100);
+    }
+
+    @Test
+    void aStopDoesNotWaitForTheQueueAndTheOthersStayPaced() {
+        List<CompletableFuture<String>> results = raise(100, 8);
+
+        changes.expedite(partition(50));
+        sent.get(AT_ONCE).complete("raised");
+
+        assertThat(results.get(50)).isCompletedWithValue("raised");
+        assertThat(sent).hasSize(AT_ONCE + 1);
+    }
+
+    @Test
+    void aWithdrawnRaiseIsNotSentAndPassesItsTurnOn() {
+        List<CompletableFuture<String>> results = raise(100, 8);
+
+        changes.withdraw(partition(AT_ONCE));
+        sent.get(0).complete("first");
+        sent.get(AT_ONCE).complete("next");
+
+        assertThat(results.get(AT_ONCE)).isCompletedExceptionally();
+        assertThat(results.get(2 * AT_ONCE)).isCompletedWithValue("next");
     }
 }
