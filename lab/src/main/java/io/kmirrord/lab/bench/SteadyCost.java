@@ -38,6 +38,10 @@ record SteadyCost(boolean quick) implements Benchmark {
     private static final List<Integer> RATES = List.of(50, 25, 12, 6);
 
     private static final int LEAST_IDLE_PERCENT = 25;
+
+    /** A probe is shorter than a turn, and can miss the periodic tasks. */
+    private static final int PROBE_MARGIN_PERCENT = 5;
+
     private static final List<SteadyContender> ALTERNATING = Stream.of(SteadyContender.values())
             .filter(each -> each != SteadyContender.MIRROR_MAKER)
             .toList();
@@ -77,25 +81,21 @@ record SteadyCost(boolean quick) implements Benchmark {
             for (SteadyContender contender : ALTERNATING) {
                 rate = warmUp(contender, rate);
             }
-            // Reversing the order, unlike rotating it, replaces the topics only once per round.
-            List<SteadyContender> order = new ArrayList<>(ALTERNATING);
-            int rounds = 0;
-            while (rounds < run.rounds(3) && (rounds == 0 || run.hasTime())) {
-                rounds++;
-                Collections.reverse(order);
-                for (SteadyContender contender : order) {
-                    record(contender, rate, rounds);
-                }
-                run.note("after round " + rounds + ":\n" + ratios(samples()));
-            }
             // Its process cannot outlive its topics, and would need another warm-up in each round.
-            clusters.with(
-                    SteadyContender.MIRROR_MAKER,
-                    load.partitions(),
-                    flow -> compile(SteadyContender.MIRROR_MAKER, flow));
-            for (int round = 1; round <= rounds; round++) {
+            rate = warmUp(SteadyContender.MIRROR_MAKER, rate);
+            for (int round = 1; isDue(round); round++) {
                 record(SteadyContender.MIRROR_MAKER, rate, round);
             }
+            // Reversing the order, unlike rotating it, replaces the topics only once per round.
+            List<SteadyContender> order = new ArrayList<>(ALTERNATING);
+            for (int round = 1; isDue(round); round++) {
+                Collections.reverse(order);
+                for (SteadyContender contender : order) {
+                    record(contender, rate, round);
+                }
+                run.note("after round " + round + ":\n" + ratios(samples()));
+            }
+
             if (!run.results().smoke()) {
                 int offered = rate;
                 for (SteadyContender contender : SteadyContender.values()) {
@@ -104,6 +104,10 @@ record SteadyCost(boolean quick) implements Benchmark {
                             () -> requireValid(samples(), load.text(), contender, offered));
                 }
             }
+        }
+
+        private boolean isDue(int round) {
+            return round <= run.rounds(3) && (round == 1 || run.hasTime());
         }
 
         private Samples samples() {
@@ -128,7 +132,7 @@ record SteadyCost(boolean quick) implements Benchmark {
         private boolean saturates(SteadyContender contender, Flow flow, int rate) {
             double idle = turn(flow, rate, Duration.ofSeconds(quick ? 3 : 15)).idlePercent();
             run.note(String.format(Locale.ROOT, "%s leaves %.0f%% idle at %d records/s", contender.text(), idle, rate));
-            return !run.results().smoke() && idle < LEAST_IDLE_PERCENT;
+            return !run.results().smoke() && idle < LEAST_IDLE_PERCENT + PROBE_MARGIN_PERCENT;
         }
 
         /** The JVM compiles a method fully after thousands of calls, which would take too long at the measured rate. */
