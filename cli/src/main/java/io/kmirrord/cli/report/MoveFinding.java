@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param name what {@code --accept} takes
  * @param consequence a clause that says what the finding means for the move
  * @param remedy null unless it blocks: the remedies for a standby can discard the writes of an active cluster
- * @param causes those that this finding explains; none if it only repeats another finding
+ * @param causes those that are printed for this finding; none if it only repeats another finding
  */
 public record MoveFinding(
         FindingCode code,
@@ -65,10 +65,7 @@ public record MoveFinding(
         CauseRows rows = new CauseRows(mirror);
         List<MoveFinding> findings = new ArrayList<>();
         for (MoveTable.Entry entry : entries) {
-            MoveEffect effect = entry.rule().on(move);
-            if (effect == MoveEffect.BLOCKS && accepted.contains(entry.name())) {
-                effect = MoveEffect.ACCEPTED;
-            }
+            MoveEffect effect = effectOf(entry, move, accepted);
             FindingReport words = rows.words(entry);
             findings.add(new MoveFinding(
                     words.code(),
@@ -82,11 +79,24 @@ public record MoveFinding(
                     effect == MoveEffect.BLOCKS ? words.remedy() : null,
                     entry.rule(),
                     causes.stream()
-                            .filter(cause -> cause.main().equals(entry))
+                            .filter(cause -> owner(cause, move, accepted).equals(entry))
                             .flatMap(cause -> rows.of(cause).stream())
                             .toList()));
         }
         return findings;
+    }
+
+    private static MoveEffect effectOf(MoveTable.Entry entry, Move move, Set<String> accepted) {
+        MoveEffect effect = entry.rule().on(move);
+        return effect == MoveEffect.BLOCKS && accepted.contains(entry.name()) ? MoveEffect.ACCEPTED : effect;
+    }
+
+    /** A rejection lists only the findings that block, so a cause belongs to one of those if it has any. */
+    private static MoveTable.Entry owner(Cause cause, Move move, Set<String> accepted) {
+        return cause.entries().stream()
+                .filter(entry -> effectOf(entry, move, accepted) == MoveEffect.BLOCKS)
+                .findFirst()
+                .orElse(cause.main());
     }
 
     /** Returns whether a planned move changes nothing because of it. */

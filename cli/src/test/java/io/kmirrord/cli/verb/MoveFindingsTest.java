@@ -202,6 +202,17 @@ final class MoveFindingsTest {
         assertThat(run(ExitCode.OK, "history west --details")).contains("findings", reason);
     }
 
+    @ParameterizedTest
+    @CsvSource({"HISTORY_DELETED, RETAINS_LESS", "HISTORY_DELETED, RECORDS_REMOVED", "RETAINS_LESS, HISTORY_DELETED"})
+    void aRejectionNamesTheTopicAlthoughAnotherFindingOfItsCauseIsAccepted(String accepted, String blocking) {
+        cluster.state.seed(
+                report("logs", new Skipped("topic", "orders", accepted, "is damaged")),
+                report("configs", new Skipped("topic", "orders", blocking, "is damaged")));
+        assertThat(run(ExitCode.LAGGING, "promote west --accept " + accepted))
+                .containsPattern(row("orders", "blocked by " + blocking));
+        run(ExitCode.OK, "promote west --accept " + accepted + "," + blocking);
+    }
+
     @Test
     void aFindingThatAppearsDuringTheStopMakesAPromotionIncomplete() {
         cluster.state.also(record -> record.key() instanceof RecordKey.MirrorTopic
