@@ -34,6 +34,10 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     private static final Pattern OVERRIDE = Pattern.compile("--accept '?([A-Z_]+(?:,[A-Z_]+)*)");
     private static final Pattern ON_BOTH = Pattern.compile("are writable on both clusters: ([^;]+);");
     private static final Pattern OWN_TOPICS = Pattern.compile("already had as the standby: ([^;]+);");
+
+    /** Each replica has its own cleaner, and a follower's can be the first to pass the truncation offset. */
+    private static final Pattern CLEANED =
+            Pattern.compile("because the log cleaner (?:has passed|of broker \\d+ has reached)");
     private static final List<String> SWITCHOVER_PROGRESS =
             List.of("keeps up", ": closing", "committing", Moves.COMMITTED);
 
@@ -259,7 +263,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     /** Returns the tables whose unreplicated records the former source has compacted, so that a truncation would lose older keys. */
     private List<String> compactedBeyondTheFailover(JsonNode report) {
         List<String> failed = Operator.elements(report.path("partitions")).stream()
-                .filter(row -> row.path("reason").asText().contains("because the log cleaner has passed"))
+                .filter(row -> CLEANED.matcher(row.path("reason").asText()).find())
                 .map(row -> row.path("topic").asText())
                 .toList();
         return IntStream.rangeClosed(1, AdminStep.TOPICS)
