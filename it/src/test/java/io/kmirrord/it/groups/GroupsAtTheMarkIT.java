@@ -225,7 +225,7 @@ final class GroupsAtTheMarkIT {
         onEast("start planned");
         onEast("switchover planned --yes");
         requireNoLag(switched, LMO + 1);
-        sites.run(ExitCode.OK, TwoSites.switchoverTo("west"));
+        sites.run(ExitCode.OK, "--cluster west switchover east-planned --yes");
         assertThat(committed(west, "switched", switched)).isEqualTo(new OffsetAndMetadata(LMO + 2, "note"));
 
         synced("planned", "switched", switched, LMO + 2);
@@ -233,7 +233,7 @@ final class GroupsAtTheMarkIT {
         requireNoLag(switched, LMO + 3);
         Records.write(sites.cluster("east"), switched, 5, "new");
         onEast("failback planned --yes");
-        sites.run(ExitCode.OK, "--cluster west promote east --quiet-period 1s --yes");
+        sites.run(ExitCode.OK, "--cluster west promote east-planned --quiet-period 1s --yes");
         assertThat(committed(west, "switched", switched).offset()).isEqualTo(LMO + 3);
     }
 
