@@ -7,7 +7,6 @@ import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.it.fixture.Equality;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.SavedRecords;
-import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.junit.Clusters;
 import java.io.IOException;
@@ -66,19 +65,11 @@ final class RestoredSourceIT {
         restored.followTheAdvice("lower-paused");
     }
 
-    /** The leader cannot know how far the log cleaners of its followers are, so no truncation is safe. */
+    /** The leader checks the log cleaner of every replica, and none has passed the divergence. */
     @Test
-    void aCompactedTopicIsReplicatedFromScratchOnlyWithConsent() {
-        String topic = "compacted";
-        restored.resume(topic);
-        restored.mirror(topic).define(Map.of("mirror.support.unclean.leader.election", "true"));
-        restored.mirror(topic).mirrors().request(topic, List.of(topic), Desired.MIRRORING);
-        restored.awaitFailed(topic, FailureCode.SOURCE_LOST_DATA);
-        restored.sites.run(ExitCode.OK, "--cluster east stop compacted --yes");
-        SavedRecords saved = RestoredSource.remember(restored.mirror(topic), topic);
-        restored.sites.run(ExitCode.OK, "--cluster east start compacted --topics compacted --overwrite-local");
-        saved.require(new TopicPartition(topic, 0), 0);
-        new Equality(restored.mirror(topic)).require(List.of(topic));
+    void aCompactedTopicIsTruncatedOnlyToTheDivergence() {
+        restored.resume("compacted");
+        restored.followTheAdvice("compacted");
     }
 
     @Test
