@@ -75,18 +75,22 @@ class LimitsIT {
                 KafkaCluster.builder().brokers(1),
                 KafkaCluster.builder().brokers(1),
                 List.of(),
-                Map.of());
+                Map.of("fetch.bytes.per.second", String.valueOf(LIMIT)));
         Records.create(mirror.source(), TOPIC, 1, 1);
         DaemonFile file = DaemonFile.of(mirror);
-        try (SteadyProducer producer = new SteadyProducer(mirror.destination())) {
-            // The slow start alone takes more than 10 s for these 450 MB.
-            try (var writer = new KafkaProducer<>(
-                    mirror.source().client(), new ByteArraySerializer(), new ByteArraySerializer())) {
-                for (int i = 0; i < 4_500; i++) {
-                    var unused = writer.send(new ProducerRecord<>(TOPIC, new byte[100_000]));
-                }
+        try (var writer =
+                new KafkaProducer<>(mirror.source().client(), new ByteArraySerializer(), new ByteArraySerializer())) {
+            for (int i = 0; i < 4_500; i++) {
+                var unused = writer.send(new ProducerRecord<>(TOPIC, new byte[100_000]));
             }
-            mirror.startTopics(List.of(TOPIC));
+        }
+        mirror.startTopics(List.of(TOPIC));
+        assertThat(Poll.until(SOON, () -> copied(mirror) > 0)).isTrue();
+        // The limit doubles only for a catch-up that starts beside a producer. For a later producer, it grows by at
+        // most 25% per second, so these 450 MB take more than 10 s.
+        try (SteadyProducer producer = new SteadyProducer(mirror.destination())) {
+            CatchUpLimit.await(mirror, true);
+            mirror.define(Map.of());
             assertThat(Poll.until(SOON, () -> findings(mirror).contains("YIELDING")))
                     .isTrue();
 

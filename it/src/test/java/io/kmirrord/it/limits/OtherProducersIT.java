@@ -29,12 +29,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Times the records of a topic that is not mirrored on the destination's one broker: without a copy beside it, with one that yields to
  * producers, and with one that does not. Prints the medians over all rounds; fails only if records are missing or differ.
- * {@code -Dlimits.rounds=}, {@code -Dlimits.seconds=} of each phase, {@code -Dlimits.records=} of 1,000 bytes that each round copies.
+ * {@code -Dlimits.rounds=}, {@code -Dlimits.seconds=} of each phase, {@code -Dlimits.records=} of 1,000 bytes in each catch-up.
  */
 @Tag("speed")
 class OtherProducersIT {
     private static final int ROUNDS = Integer.getInteger("limits.rounds", 3);
-    private static final int RECORDS = Integer.getInteger("limits.records", 1_000_000);
+    private static final int RECORDS = Integer.getInteger("limits.records", 500_000);
     private static final Duration PHASE = Duration.ofSeconds(Integer.getInteger("limits.seconds", 10));
     private static final Duration COPIED = Duration.ofMinutes(10);
     private static final int PARTITIONS = 4;
@@ -88,6 +88,16 @@ class OtherProducersIT {
         measured.computeIfAbsent(phase, one -> new ArrayList<>()).add(now);
     }
 
+    /** Each phase needs its own topic, because a catch-up that harms no producer can end within the first phase. */
+    private void measureCatchUp(Phase phase, MirrorFixture mirror, String topic, SteadyProducer producer) {
+        CatchUpLimit.await(mirror, phase == Phase.YIELDING);
+        mirror.startTopics(List.of(topic));
+        // Behind the work of the start itself.
+        assertThat(Poll.until(COPIED, () -> copied(mirror, topic) > RECORDS / 50))
+                .isTrue();
+        measure(phase, mirror, topic, producer);
+    }
+
     private static double median(List<Double> values) {
         return values.stream().sorted().toList().get(values.size() / 2);
     }
@@ -116,23 +126,18 @@ class OtherProducersIT {
         DaemonFile file = DaemonFile.of(mirror);
         try (SteadyProducer producer = new SteadyProducer(mirror.destination())) {
             for (int round = 0; round < ROUNDS; round++) {
-                String topic = "copied-" + round;
-                write(source, topic);
+                write(source, "yielding-" + round);
+                write(source, "unlimited-" + round);
                 file.with("fetch.yields.to.clients=true");
                 Records.create(mirror.destination(), "unused-" + round, 1, 1);
                 measure(Phase.NO_COPY, mirror, "unused-" + round, producer);
-                mirror.startTopics(List.of(topic));
-                // Behind the work of the start itself.
-                assertThat(Poll.until(COPIED, () -> copied(mirror, topic) > RECORDS / 50))
-                        .isTrue();
-                measure(Phase.YIELDING, mirror, topic, producer);
+                measureCatchUp(Phase.YIELDING, mirror, "yielding-" + round, producer);
                 file.with("fetch.yields.to.clients=false");
-                long slow = copied(mirror, topic);
-                assertThat(Poll.until(COPIED, () -> copied(mirror, topic) > Math.min(RECORDS - 1, slow + RECORDS / 10)))
-                        .isTrue();
-                measure(Phase.FULL_SPEED, mirror, topic, producer);
-                mirror.awaitMirrored(List.of(topic), COPIED);
-                new Equality(mirror).requireEqualReplicas(List.of(topic));
+                mirror.awaitMirrored(List.of("yielding-" + round), COPIED);
+                measureCatchUp(Phase.FULL_SPEED, mirror, "unlimited-" + round, producer);
+                List<String> topics = List.of("yielding-" + round, "unlimited-" + round);
+                mirror.awaitMirrored(topics, COPIED);
+                new Equality(mirror).requireEqualReplicas(topics);
             }
             assertThat(producer.failures()).isZero();
         }
