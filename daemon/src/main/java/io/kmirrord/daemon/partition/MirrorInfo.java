@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Settings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
@@ -10,6 +11,7 @@ import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +48,12 @@ record MirrorInfo(
         String source = definition.sourceClusterId();
         try {
             MirrorSettings settings = MirrorSettings.parse(config);
+            List<String> running = topics.values().stream()
+                    .filter(topic -> topic.state() != Desired.STOPPED)
+                    .map(StateView.DesiredTopic::topic)
+                    .toList();
             long intervalMs = RoundRules.intervalMs(
-                    definition, settings, limits.values().stream().mapToLong(RpoLimit::maxMs));
+                    definition, settings, running, limits.values().stream().mapToLong(RpoLimit::maxMs));
             return new MirrorInfo(name, config, settings, "", source, topics, own, limited, intervalMs);
         } catch (SettingsException e) {
             return new MirrorInfo(name, config, null, String.join("; ", e.problems()), source, topics, own, limited, 0);

@@ -2,14 +2,16 @@
 package io.kmirrord.daemon.partition;
 
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when a mirror's rounds give way to producers that wait for replication. Pure. */
+/** Decides when a mirror's rounds give way to applications that cannot wait for them. Pure. */
 final class RoundRules {
     /** Covers the time from one check of a planned move to the next, in which a switchover closes the source. */
     static final Duration PLANNED_MOVE = Duration.ofMinutes(1);
@@ -19,7 +21,15 @@ final class RoundRules {
     private RoundRules() {}
 
     /** Returns the mirror's interval, in milliseconds. All its topics share their requests, so the lowest RPO limit bounds it. */
-    static long intervalMs(RecordValue.Mirror definition, MirrorSettings settings, LongStream rpoLimitsMs) {
+    static long intervalMs(
+            RecordValue.Mirror definition,
+            MirrorSettings settings,
+            List<String> runningTopics,
+            LongStream rpoLimitsMs) {
+        // Kafka Streams can purge a record milliseconds after it was written, so a wait would leave a gap.
+        if (runningTopics.stream().anyMatch(StreamsTopics::isPurged)) {
+            return 0;
+        }
         return rpoLimitsMs
                 .map(ms -> Math.max(0, ms) / ROUNDS_PER_RPO_LIMIT)
                 .reduce(Editions.fetchIntervalMs(definition, settings), Math::min);

@@ -35,7 +35,19 @@ final class RoundRulesTest {
                 : new RecordValue.Mirror(config, List.of(), List.of(), List.of(), null, 1, false, 0, 1);
         LongStream limits = limitMs < 0 ? LongStream.empty() : LongStream.of(60_000, limitMs);
 
-        assertThat(RoundRules.intervalMs(mirror, MirrorSettings.parse(config), limits))
+        assertThat(RoundRules.intervalMs(mirror, MirrorSettings.parse(config), List.of("orders"), limits))
+                .isEqualTo(expectedMs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app-keys-repartition,0", "app-join-subscription-response-topic,0", "app-counts-changelog,100"})
+    void aTopicThatKafkaStreamsPurgesEndsTheRounds(String topic, long expectedMs) throws SettingsException {
+        Map<String, String> config =
+                Map.of("source.bootstrap.servers", "source:9092", MirrorSettings.FETCH_INTERVAL, "100");
+        RecordValue.Mirror mirror = Editions.created(config, List.of(), List.of(), 1, 0);
+        MirrorSettings settings = MirrorSettings.parse(config);
+
+        assertThat(RoundRules.intervalMs(mirror, settings, List.of("orders", topic), LongStream.empty()))
                 .isEqualTo(expectedMs);
     }
 }
