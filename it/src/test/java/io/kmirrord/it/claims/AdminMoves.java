@@ -38,6 +38,7 @@ record AdminMoves(AdminFlow flow, Faults faults, AdminStep step) {
     /** Each replica has its own cleaner, and a follower's can be the first to pass the truncation offset. */
     private static final Pattern CLEANED =
             Pattern.compile("because the log cleaner (?:has passed|of broker \\d+ has reached)");
+
     private static final List<String> SWITCHOVER_PROGRESS =
             List.of("keeps up", ": closing", "committing", Moves.COMMITTED);
 
