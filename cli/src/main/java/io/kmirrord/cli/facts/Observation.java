@@ -125,6 +125,8 @@ public record Observation(
                         : topic.replicas().get(partition);
         PartitionProgress report = report(desired, partition);
         boolean following = state != null && state.state() == StateName.MIRRORING;
+        // The last report with the source's offsets can outlast the stop, and its lag keeps growing.
+        boolean stopped = desired.state() == Desired.STOPPED && state != null && state.state() == StateName.STOPPED;
         boolean fromLeader =
                 report != null && (report.confirmation().nodeId() == leader || (topic != null && topic.isHidden()));
         return new PartitionEvidence(
@@ -142,7 +144,7 @@ public record Observation(
                                 differences(desired, partition),
                                 isDeleted(desired, state, topic))
                         .with(Suspicion.of(state, verification(desired, partition))),
-                report == null || report.lagMs() < 0 ? -1 : report.lagMs() + heartbeats.silentMs(leader),
+                stopped || report == null || report.lagMs() < 0 ? -1 : report.lagMs() + heartbeats.silentMs(leader),
                 report != null && report.sourceAwaySinceMs() >= 0,
                 report != null && report.yielding());
     }

@@ -114,7 +114,7 @@ public enum CliError {
             "after a failover or promotion, run `mirrorctl plan failback {2:MIRROR}{topics}`; to end a drill, run `mirrorctl end-drill {2:MIRROR}{topics}`"),
     STATE_TOPIC_MISSING(
             2010,
-            "the state topic does not exist: %s",
+            "the state topic is not set up: %s",
             "check {--bootstrap-server} and --state-topic; on a new destination, `mirrorctl create` creates the topic with the first mirror"),
     FOREIGN_FORMAT(
             2011,

@@ -86,16 +86,23 @@ record ChangeText(ChangeReport report, boolean all) {
         return "to proceed, run " + verb + " with the same options, but not as a preview";
     }
 
+    private String watching() {
+        return "run `mirrorctl describe " + report.mirror() + "` to see the progress";
+    }
+
     private String next(List<PartitionResult> open, Set<String> unavailable) {
         Layout layout = report.layout();
-        if (layout.next().isEmpty() || !layout.remedy().isEmpty()) {
+        if (!layout.remedy().isEmpty()) {
             return layout.remedy();
+        }
+        if (layout.next().isEmpty()) {
+            return report.phase() == ChangeReport.Phase.OUT_OF_TIME ? "the daemons continue; " + watching() : "";
         }
         return switch (report.phase()) {
             case DRY_RUN ->
                 MoveFinding.unblocking(report.mirror(), report.findings())
                         .orElse(report.steps().isEmpty() ? "" : proceeding(report.verb()));
-            case ACKNOWLEDGED -> "run `mirrorctl describe " + report.mirror() + "` to see the progress";
+            case ACKNOWLEDGED -> watching();
             case ENDED, OUT_OF_TIME -> {
                 boolean lacksTopics =
                         layout.opened() && report.findings().stream().anyMatch(one -> one.rule() == MoveRule.MISSING);

@@ -42,8 +42,8 @@ public record FailbackReport(
                             + " use the source, preview with `mirrorctl start " + mirror + selection
                             + " --dry-run` instead");
         }
-        notes.add("to fail back, use the failback command with named clusters, or run these steps on the former source;"
-                + " docs/runbooks/failback.md has the details:");
+        notes.add(
+                "to fail back, repeat this plan with --cluster and the name of this cluster, as in docs/runbooks/failback.md. Without named clusters, run these steps on the former source:");
         String reverse = selection.isEmpty() ? "REVERSE" : "REVERSE --topics TOPICS";
         List<String> steps = List.of(
                 "unless the reverse mirror exists, create it: " + ON_FORMER_SOURCE
@@ -51,7 +51,8 @@ public record FailbackReport(
                         + names.reversed().options() + " --topics TOPICS --check"
                         + (names.hasPrefix() ? ", with the former source's topic names" : ""),
                 "preview the truncation: " + ON_FORMER_SOURCE + "plan failback " + reverse,
-                "replicate the difference: " + ON_FORMER_SOURCE + "start " + reverse,
+                "replicate the difference, with the confirmation that the preview names: " + ON_FORMER_SOURCE + "start "
+                        + reverse,
                 "stop the applications on this cluster, then: " + ON_FORMER_SOURCE + "promote " + reverse,
                 "move the applications to the former source");
         return new FailbackReport(

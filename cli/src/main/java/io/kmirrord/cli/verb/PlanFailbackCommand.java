@@ -75,8 +75,8 @@ final class PlanFailbackCommand extends MirrorRequestVerb<Failback> {
             throw stopped.isEmpty()
                     ? e
                     : e.withRemedyAfter(
-                            "if this cluster took over at the last failover, run the failback on the former source once it is"
-                                    + " up, as in docs/runbooks/failback.md; otherwise ");
+                            "if this cluster took over at the last failover, wait until the former source is up, and"
+                                    + " fail back as in docs/runbooks/failback.md; otherwise ");
         }
         String reported = report.details().get(DaemonRequest.StartPreview.TAKEN_OVER);
         List<String> takenOver = reported == null ? stopped : StartRun.names(reported);

@@ -20,6 +20,7 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.junit.Golden;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,17 @@ final class DesiredStateCommandTest {
         assertThat(values(cluster, RecordValue.Outcome.class)).singleElement().matches(RecordValue.Outcome::done);
     }
 
+    @ParameterizedTest
+    @CsvSource({"list", "describe west"})
+    void theLagOfTheLastReportEndsWithTheStop(String command) {
+        var id = Samples.progress("west", "orders", 0, 1_000, 1_000).partition();
+        cluster.progress.put(id, new PartitionProgress(id, "orders", 0, 0, 1_000, 1_000, 1_000, 95_000, -1, 0, "", 0));
+        assertThat(cluster.run(command.split(" ")).out()).contains("95 s");
+        obey(cluster, StateName.STOPPED);
+        assertThat(cluster.run("stop", "west").exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(cluster.run(command.split(" ")).out()).contains("STOPPED").doesNotContain("95 s");
+    }
+
     @Test
     void aSecondStopWritesNothingAndIsDone() {
         obey(cluster, StateName.STOPPED);
@@ -68,6 +80,15 @@ final class DesiredStateCommandTest {
                 .isEqualTo("the daemon on node 2 sent its last heartbeat 3 min ago");
         assertThat(json.at("/partitions/0/state").asText()).isEqualTo("MIRRORING");
         assertThat(json.path("partitions")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pause", "recover"})
+    void aTimeoutSaysThatTheChangeContinues(String verb) {
+        cluster.state.seed(Samples.failedUnder("west", "users", 0, 9));
+        var run = cluster.run(verb, "west", "--timeout", "50ms");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.TIMEOUT);
+        assertThat(run.out()).contains("Next: the daemons continue; run `mirrorctl describe west`");
     }
 
     @Test

@@ -60,6 +60,6 @@ final class PlanFailbackTest {
     void withTheSourceDownTheErrorNamesTheDirection() {
         Run run = planAfterAStop(false, "cannot list the source topics", Map.of("code", "SOURCE_UNREACHABLE"));
         assertThat(run.exitCode()).isEqualTo(ExitCode.REFUSED);
-        assertThat(run.err()).contains("the start would be rejected", "run the failback on the former source");
+        assertThat(run.err()).contains("the start would be rejected", "wait until the former source is up");
     }
 }

@@ -84,11 +84,11 @@ public enum Risk {
     NO_SOURCE_STATE(
             Status.OPEN,
             "the source has no state topic, so it cannot mirror this cluster",
-            "install kmirrord on the source, then run `mirrorctl plan switchover MIRROR --prepare`"),
+            "once the source runs kmirrord, run `mirrorctl plan switchover MIRROR --prepare`"),
     NO_SOURCE_STATE_WITH_PREFIX(
             Status.OPEN,
             "the source has no state topic, so it cannot mirror this cluster",
-            "install kmirrord on the source, and create the reverse mirror on it without starting it"),
+            "once the source runs kmirrord, create the reverse mirror on it without starting it"),
     SOURCE_DAEMONS_DOWN(
             Status.OPEN,
             "source brokers have no working daemon, so the source cannot mirror this cluster",

@@ -30,7 +30,9 @@ public record EndDrillRun(Invocation call, ChangeMode mode, TopicPatterns patter
     /** Ends the drill, or previews that in a dry run. Fails as {@link EndDrillPlan#of} and a start do. */
     public ChangeReport carryOut(Destination destination, Consent consent) {
         EndDrillPlan plan = destination.readToEnd(view -> EndDrillPlan.of(view, call.mirror(), patterns));
-        String next = "run `mirrorctl describe " + call.mirror() + "` until the mirror is healthy again";
+        String next = "run `mirrorctl describe " + call.mirror()
+                + "` until the mirror is healthy again, then `mirrorctl sync " + call.mirror()
+                + "` to reset the groups";
         if (mode.dryRun()) {
             return preview(destination, plan).withNext(next);
         }
