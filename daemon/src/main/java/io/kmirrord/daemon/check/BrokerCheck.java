@@ -4,12 +4,14 @@ package io.kmirrord.daemon.check;
 import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.EpochQuery;
+import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchSession;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.OffsetSpec;
+import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -30,10 +33,43 @@ import org.apache.kafka.common.protocol.Errors;
 record BrokerCheck(WireClient client, Findings findings) {
     private static final FetchOptions NOTHING = new FetchOptions(0, 0, 1 << 20);
     private static final long ANSWER_MS = Duration.ofSeconds(15).toMillis();
+    private static final Duration ELECTION = Duration.ofSeconds(5);
+    private static final Duration BACKOFF = Duration.ofMillis(250);
     static final String READ = "grant READ on the topic to the mirror's principal";
 
-    /** Tries one partition of each topic, and at least one of each leader. */
+    /** Tries one partition of each topic, and at least one of each leader. Outlasts a leader election. */
     void run(List<ClusterMetadata.Topic> topics) {
+        long deadlineNanos = System.nanoTime() + ELECTION.toNanos();
+        Map<String, Errors> stale = tryLeaders(topics);
+        while (!stale.isEmpty() && System.nanoTime() - deadlineNanos < 0) {
+            LockSupport.parkNanos(BACKOFF.toNanos());
+            stale = tryLeaders(refreshed(topics, stale.keySet()));
+        }
+        stale.forEach(this::unreadable);
+    }
+
+    /** A topic without a leader keeps its earlier metadata, because it would otherwise pass without a fetch. */
+    private List<ClusterMetadata.Topic> refreshed(List<ClusterMetadata.Topic> topics, Set<String> names) {
+        ClusterMetadata metadata = await(client.metadata(new TopicSelection.Names(names)));
+        List<ClusterMetadata.Topic> refreshed = new ArrayList<>();
+        for (ClusterMetadata.Topic earlier : topics) {
+            String name = String.valueOf(earlier.name());
+            if (names.contains(name)) {
+                ClusterMetadata.Topic current = metadata.topic(name);
+                refreshed.add(
+                        current != null
+                                        && current.partitions().stream()
+                                                .anyMatch(partition -> partition.leaderId() >= 0)
+                                ? current
+                                : earlier);
+            }
+        }
+        return refreshed;
+    }
+
+    /** Returns by topic the errors that newer metadata can resolve, and reports all others. */
+    private Map<String, Errors> tryLeaders(List<ClusterMetadata.Topic> topics) {
+        Map<String, Errors> stale = new TreeMap<>();
         Map<Integer, List<FetchPosition>> byLeader = new TreeMap<>();
         for (ClusterMetadata.Topic topic : topics) {
             boolean tried = false;
@@ -49,11 +85,12 @@ record BrokerCheck(WireClient client, Findings findings) {
         }
         byLeader.forEach((broker, positions) -> {
             try {
-                fetch(broker, positions).stream().findFirst().ifPresent(readable -> lookUp(broker, readable));
+                fetch(broker, positions, stale).stream().findFirst().ifPresent(readable -> lookUp(broker, readable));
             } catch (RuntimeException e) {
                 failed(broker, e);
             }
         });
+        return stale;
     }
 
     /** Connects to the brokers that lead none of the topics, which compares their cluster id: they may coordinate groups. */
@@ -88,8 +125,8 @@ record BrokerCheck(WireClient client, Findings findings) {
                 : code.remedy();
     }
 
-    /** Returns the positions that can be read. */
-    private List<FetchPosition> fetch(int broker, List<FetchPosition> positions) {
+    /** Returns the positions that can be read, and adds to {@code stale}. */
+    private List<FetchPosition> fetch(int broker, List<FetchPosition> positions, Map<String, Errors> stale) {
         List<FetchPosition> readable = new ArrayList<>(positions);
         try (FetchSession session = client.openSession(broker, NOTHING);
                 FetchResult result = await(session.fetchUnthrottled(positions, List.of()))) {
@@ -98,17 +135,26 @@ record BrokerCheck(WireClient client, Findings findings) {
                 // An offset that retention has passed is no concern of a right.
                 if (error != Errors.NONE && error != Errors.OFFSET_OUT_OF_RANGE) {
                     readable.remove(fetched.position());
-                    findings.topic(
-                            fetched.position().partition().topic(),
-                            "READ",
-                            "the source returned " + error,
-                            error == Errors.TOPIC_AUTHORIZATION_FAILED
-                                    ? READ
-                                    : PartitionFailures.ofSource(error).remedy());
+                    String topic = fetched.position().partition().topic();
+                    if (ErrorCategory.of(error) == ErrorCategory.REFRESH_METADATA) {
+                        stale.put(topic, error);
+                    } else {
+                        unreadable(topic, error);
+                    }
                 }
             }
         }
         return readable;
+    }
+
+    private void unreadable(String topic, Errors error) {
+        findings.topic(
+                topic,
+                "READ",
+                "the source returned " + error,
+                error == Errors.TOPIC_AUTHORIZATION_FAILED
+                        ? READ
+                        : PartitionFailures.ofSource(error).remedy());
     }
 
     /** Sends the requests that find where replication starts and where two logs diverge. */

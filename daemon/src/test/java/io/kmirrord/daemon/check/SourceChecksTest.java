@@ -179,4 +179,32 @@ final class SourceChecksTest {
         assertThat(findings.details()).containsOnlyKeys("READ on orders", "OffsetsForLeaderEpoch on broker 1");
         assertThat(findings.details().get("OffsetsForLeaderEpoch on broker 1")).contains("grant CLUSTER_ACTION");
     }
+
+    @ParameterizedTest
+    @CsvSource({"UNKNOWN_LEADER_EPOCH", "FENCED_LEADER_EPOCH", "NOT_LEADER_OR_FOLLOWER", "UNKNOWN_TOPIC_ID"})
+    void aLeaderElectionIsNoProblem(Errors error) {
+        assertThat(checkedDuringAnElection(error, 2)).isEmpty();
+    }
+
+    @Test
+    void aMissingPermissionIsFoundOnTheNewLeader() {
+        source.denyBelow(new TopicPartition("orders", 0), 1);
+        assertThat(checkedDuringAnElection(Errors.FENCED_LEADER_EPOCH, 2).get("READ on orders"))
+                .contains("grant READ");
+    }
+
+    @Test
+    void anElectionThatDoesNotEndIsReported() {
+        assertThat(checkedDuringAnElection(Errors.NOT_LEADER_OR_FOLLOWER, -1).get("READ on orders"))
+                .contains("NOT_LEADER_OR_FOLLOWER");
+    }
+
+    private Map<String, String> checkedDuringAnElection(Errors error, int newLeader) {
+        source.append(new TopicPartition("orders", 0), FakeBatch.of(0, 1, 0));
+        source.rejectFetchesIn(0, error);
+        source.metadata(new ClusterMetadata("source", Map.of(), List.of(led("orders", Errors.NONE, 1, newLeader))));
+        Findings findings = new Findings();
+        new BrokerCheck(source, findings).run(List.of(led("orders", Errors.NONE, 0, 1)));
+        return findings.details();
+    }
 }

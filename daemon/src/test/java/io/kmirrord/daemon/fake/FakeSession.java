@@ -147,6 +147,11 @@ final class FakeSession implements FetchSession {
         var partition = position.partition().topicPartition();
         long start = source.start(partition);
         long end = source.end(partition);
+        Errors rejection = source.rejectedEpochs.get(position.currentLeaderEpoch());
+        if (rejection != null) {
+            answers.add(new FakeFetched(source, position, rejection, -1, -1, new byte[0]));
+            return;
+        }
         if (position.fetchOffset() < source.denied.getOrDefault(partition, 0L)) {
             answers.add(new FakeFetched(source, position, Errors.TOPIC_AUTHORIZATION_FAILED, -1, -1, new byte[0]));
             return;

@@ -38,6 +38,7 @@ public final class FakeSource implements WireClient {
     final Map<TopicPartition, List<FakeBatch>> logs = new HashMap<>();
     final Map<TopicPartition, Long> starts = new HashMap<>();
     final Map<TopicPartition, Long> denied = new HashMap<>();
+    final Map<Integer, Errors> rejectedEpochs = new HashMap<>();
     final List<FakeSession> sessions = new ArrayList<>();
     final List<Fetch> fetches = new ArrayList<>();
     /** Slices handed out and not closed. */
@@ -104,6 +105,11 @@ public final class FakeSource implements WireClient {
     public synchronized void denyBelow(TopicPartition partition, long offset) {
         denied.put(partition, offset);
         sessions.forEach(FakeSession::wake);
+    }
+
+    /** Sets the error of fetches with a current leader epoch from now on. */
+    public synchronized void rejectFetchesIn(int leaderEpoch, Errors error) {
+        rejectedEpochs.put(leaderEpoch, error);
     }
 
     public synchronized void metadata(ClusterMetadata answer) {
