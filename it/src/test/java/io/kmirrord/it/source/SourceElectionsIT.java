@@ -7,6 +7,7 @@ import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Equality;
 import io.kmirrord.it.fixture.LaggingLeaders;
+import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.LogBytes;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
@@ -27,6 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
@@ -325,5 +328,35 @@ class SourceElectionsIT {
 
     private static long end(Story story) {
         return story.fixture.destinationOffsets().require(story.partition).highWatermark();
+    }
+
+    @Test
+    void theSourceCheckPassesWhileLeadersMove() {
+        TopicPartition partition = new TopicPartition("moving", 0);
+        Records.create(source, new NewTopic(partition.topic(), Map.of(0, List.of(1, 2))));
+        Leaders leaders = new Leaders(strict.sourceOffsets().admin());
+        AtomicBoolean checking = new AtomicBoolean(true);
+        CompletableFuture<Void> moves = CompletableFuture.runAsync(() -> {
+            while (checking.get()) {
+                leaders.moveOn(partition);
+            }
+        });
+        try {
+            for (int i = 0; i < 10; i++) {
+                Console check = Console.at(
+                        strict.destination(),
+                        "create",
+                        "checked-" + i,
+                        "--source",
+                        source.bootstrapServers(),
+                        "--topics",
+                        "moving",
+                        "--check");
+                assertThat(check.exitCode()).as(check.out() + check.err()).isZero();
+            }
+        } finally {
+            checking.set(false);
+            moves.join();
+        }
     }
 }
