@@ -101,7 +101,9 @@ public record Progress(
         // An empty log that starts inside a batch takes the whole batch, and starts at its base until the next
         // description.
         long start = Math.min(log.start(), batches.baseOffset());
-        LogEnd end = new LogEnd(log.token(), start, batches.nextOffset(), log.highWatermark(), batches.lastEpoch());
+        // Its high watermark falls too. A SET_LOG_START sent now could overtake the append, which would undo it.
+        long highWatermark = Math.min(log.highWatermark(), batches.baseOffset());
+        LogEnd end = new LogEnd(log.token(), start, batches.nextOffset(), highWatermark, batches.lastEpoch());
         return with(end, chunks, appendsInFlight + 1, false);
     }
 

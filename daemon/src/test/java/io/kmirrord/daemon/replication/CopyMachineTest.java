@@ -400,8 +400,10 @@ final class CopyMachineTest {
         reportSource(SOURCE);
         begun(40, 40, 40, -1);
         play(new CopyEvent.Fetched(attempt(), new BatchRange(37, 44, 45, 5, 5, 100, 1), 90, 40));
-        assertThat(effects)
-                .contains(new CopyEffect.Append(attempt(), 77, 40), new CopyEffect.SetLogStart(attempt(), 15, 40));
+        assertThat(effects).contains(new CopyEffect.Append(attempt(), 77, 40));
+        assertThat(effects).noneMatch(CopyEffect.SetLogStart.class::isInstance);
+        play(new CopyEvent.Appended(attempt(), 45, 45));
+        assertThat(effects).contains(new CopyEffect.SetLogStart(attempt(), 15, 40));
     }
 
     @Test
