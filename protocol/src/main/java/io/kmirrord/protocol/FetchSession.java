@@ -70,8 +70,8 @@ public interface FetchSession extends AutoCloseable {
         });
     }
 
-    /** Replaces {@link FetchOptions#maxBytes}, between two fetches. It must not exceed the value that the session was opened with. */
-    void maxBytes(int bytes);
+    /** Replaces the options, between two fetches. No value may exceed the one that the session was opened with. */
+    void options(FetchOptions next);
 
     /** Returns the number of connections that have carried its fetches. An idle one is replaced without a failed fetch. */
     int connections();

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Times the rounds of one mirror. The rounds follow the wall clock, with a different phase for each daemon, so that the daemons do not all
- * load a broker at the same moment. Only the phase depends on that clock: no wait exceeds one interval. Thread-safe; does not block.
+ * load a broker at the same moment. Whatever that clock shows, no wait exceeds one interval. Thread-safe; does not block.
  */
 public final class FetchInterval {
     /** Multiples of the golden ratio spread any number of consecutive node ids evenly. */
@@ -69,6 +69,11 @@ public final class FetchInterval {
         }
         waiting.add(task);
         return true;
+    }
+
+    /** Returns the wall clock, in milliseconds. It can jump in either direction. */
+    public long nowMs() {
+        return wallMs.getAsLong();
     }
 
     /** Has the timer run a task after a delay. */

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.prefix;
 
 import io.kmirrord.protocol.EpochEnd;
+import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchSession;
@@ -41,8 +42,8 @@ record PrefixedFetches(Renaming<TopicPartition> partitions) {
             }
 
             @Override
-            public void maxBytes(int bytes) {
-                session.maxBytes(bytes);
+            public void options(FetchOptions next) {
+                session.options(next);
             }
 
             @Override

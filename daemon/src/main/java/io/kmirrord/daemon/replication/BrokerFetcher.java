@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   <li><em>active</em>, for partitions that are up to date and had records recently;
  *   <li><em>idle</em>, for the others, because the source visits every partition of a session for each request.
  * </ul>
- * The last two are shared by all shards, fetch in {@linkplain FetchRounds rounds}, and their requests wait for
+ * The last two are shared by all shards, fetch in {@linkplain FetchRounds rounds}, and their requests can wait for
  * {@code fetch.max.wait.ms}. A partition can join them only between two requests, and is fetched in another lane until then. Where limits
  * hold a partition back, it is in no lane until its turn. Confined to the shard's queue.
  */
@@ -97,8 +97,8 @@ public final class BrokerFetcher implements AutoCloseable {
         int maxBytes = options.maxBytes();
         FetchOptions brief = new FetchOptions(Math.min(CATCH_UP_WAIT_MS, maxWaitMs), options.minBytes(), maxBytes);
         FetchRounds.Lanes shared = rounds.lanes(
-                brokerId, () -> new FetchLane(() -> source.openSession(brokerId, options), maxBytes, rounds));
-        catchUp = new Membership(new FetchLane(() -> source.openSession(brokerId, brief), maxBytes, null));
+                brokerId, () -> new FetchLane(() -> source.openSession(brokerId, options), options, rounds));
+        catchUp = new Membership(new FetchLane(() -> source.openSession(brokerId, brief), brief, null));
         active = new Membership(shared.active());
         idle = new Membership(shared.idle());
         memberships = List.of(catchUp, active, idle);

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.replication;
 
 import io.kmirrord.protocol.ErrorCategory;
+import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchSession;
@@ -42,7 +43,8 @@ final class FetchLane {
     private static final int SATURATED_BYTES = 2 << 20;
 
     private final Supplier<FetchSession> opener;
-    private final int maxBytes;
+    private final FetchOptions options;
+    private final Arrivals arrivals = new Arrivals();
     private final @Nullable FetchRounds rounds;
     private final Set<Member> members = new HashSet<>();
     private final Map<TopicIdPartition, Wanted> wanted = new LinkedHashMap<>();
@@ -57,6 +59,9 @@ final class FetchLane {
     private boolean inFlight;
     /** The number of members that have not processed the last response. */
     private int processing;
+
+    /** The source completes the last request immediately, so an empty response does not mean that time has passed. */
+    private boolean immediate;
 
     private boolean awaitsRound;
     private Runnable afterProcessing = () -> {};
@@ -110,12 +115,12 @@ final class FetchLane {
     private record Wanted(Member member, FetchTarget target, SourceLog log) {}
 
     /**
-     * @param maxBytes that the opener's sessions allow
+     * @param options of the opener's sessions
      * @param rounds null for a catch-up lane, which never waits for one
      */
-    FetchLane(Supplier<FetchSession> opener, int maxBytes, @Nullable FetchRounds rounds) {
+    FetchLane(Supplier<FetchSession> opener, FetchOptions options, @Nullable FetchRounds rounds) {
         this.opener = opener;
-        this.maxBytes = maxBytes;
+        this.options = options;
         this.rounds = rounds;
     }
 
@@ -191,7 +196,7 @@ final class FetchLane {
     private void pump(boolean roundStarts) {
         List<FetchPosition> positions;
         List<TopicIdPartition> gone;
-        int bytes;
+        FetchOptions next;
         synchronized (this) {
             awaitsRound &= !roundStarts;
             if (inFlight || processing > 0 || awaitsRound || closed || wanted.isEmpty()) {
@@ -207,28 +212,38 @@ final class FetchLane {
             gone.forEach(known::remove);
             changed.clear();
             removed.clear();
-            bytes = rounds == null ? maxBytes : (int) Math.min(maxBytes, Math.max(LONG_POLL_BYTES, expectedBytes));
+            immediate = roundStarts && rounds != null && arrivals.areFrequent(rounds.interval());
+            next = nextOptions();
         }
         // The responses of the other source brokers wait briefly for this one.
         Runnable arrived = roundStarts ? expectAppends() : () -> {};
-        CompletableFuture<FetchResult> unused = send(positions, gone, bytes).whenComplete((result, problem) -> {
+        CompletableFuture<FetchResult> unused = send(positions, gone, next).whenComplete((result, problem) -> {
             (result == null ? failed(problem) : answered(result)).forEach(Runnable::run);
             arrived.run();
         });
+    }
+
+    private FetchOptions nextOptions() {
+        if (rounds == null) {
+            return options;
+        }
+        int bytes = (int) Math.min(options.maxBytes(), Math.max(LONG_POLL_BYTES, expectedBytes));
+        return new FetchOptions(options.maxWaitMs(), immediate ? 0 : options.minBytes(), bytes);
     }
 
     private Runnable expectAppends() {
         return rounds == null ? () -> {} : rounds.expectAppends();
     }
 
-    private CompletableFuture<FetchResult> send(List<FetchPosition> positions, List<TopicIdPartition> gone, int bytes) {
+    private CompletableFuture<FetchResult> send(
+            List<FetchPosition> positions, List<TopicIdPartition> gone, FetchOptions next) {
         try {
             FetchSession open = Objects.requireNonNullElseGet(session(), opener);
             if (!keep(open)) {
                 open.close();
                 return CompletableFuture.failedFuture(new IllegalStateException("the lane is closed"));
             }
-            open.maxBytes(bytes);
+            open.options(next);
             return open.fetch(positions, gone);
         } catch (RuntimeException e) {
             // A broker that left the cluster: nothing is known of it any more.
@@ -270,6 +285,9 @@ final class FetchLane {
             boolean reconnected = connections > 0 && connected > connections;
             connections = connected;
             load = loadOf(result);
+            if (load != Load.EMPTY && rounds != null) {
+                arrivals.add(rounds.interval());
+            }
             expectedBytes = load == Load.EMPTY ? 0 : Math.max(4L * result.sizeInBytes(), expectedBytes / 2);
             startProcessing();
             return divide(result, reconnected);
@@ -287,7 +305,7 @@ final class FetchLane {
         if (bytes == 0) {
             return Load.EMPTY;
         }
-        if (bytes >= Math.min(SATURATED_BYTES, maxBytes / 2) && load.isLarge()) {
+        if (bytes >= Math.min(SATURATED_BYTES, options.maxBytes() / 2) && load.isLarge()) {
             return Load.SATURATED;
         }
         return bytes >= LARGE_BYTES || withheld ? Load.LARGE : Load.SMALL;
@@ -353,8 +371,8 @@ final class FetchLane {
                 return;
             }
             after = afterProcessing;
-            awaitsRound =
-                    load == Load.SMALL && rounds != null && rounds.interval().atNextRound(() -> pump(true));
+            boolean waits = load == Load.SMALL || (load == Load.EMPTY && immediate && failures == 0);
+            awaitsRound = waits && rounds != null && rounds.interval().atNextRound(() -> pump(true));
         }
         after.run();
         pump();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchSession;
@@ -30,6 +31,7 @@ final class FakeSession implements FetchSession {
     private @Nullable CompletableFuture<FetchResult> waiting;
 
     private int maxBytes;
+    private boolean holds = true;
     private int connections;
     private int restarts = -1;
 
@@ -38,9 +40,10 @@ final class FakeSession implements FetchSession {
     }
 
     @Override
-    public void maxBytes(int bytes) {
+    public void options(FetchOptions next) {
         synchronized (source) {
-            maxBytes = bytes;
+            maxBytes = next.maxBytes();
+            holds = next.minBytes() > 0;
         }
     }
 
@@ -79,6 +82,9 @@ final class FakeSession implements FetchSession {
             }
             waiting = future;
             wake();
+            if (!holds && !source.stalled) {
+                expire();
+            }
             return future;
         }
     }

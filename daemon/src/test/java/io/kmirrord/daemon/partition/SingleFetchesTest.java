@@ -3,6 +3,7 @@ package io.kmirrord.daemon.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchSession;
@@ -52,7 +53,7 @@ final class SingleFetchesTest {
         }
 
         @Override
-        public void maxBytes(int bytes) {
+        public void options(FetchOptions next) {
             throw new AssertionError("single fetches keep their size");
         }
 

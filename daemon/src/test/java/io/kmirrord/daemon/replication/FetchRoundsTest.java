@@ -40,8 +40,9 @@ final class FetchRoundsTest {
     private final FakeSource source = new FakeSource();
     private final List<EventQueue> queues = List.of(new EventQueue("shard-0"), new EventQueue("shard-1"));
     private final Queue<Timer> timers = new ConcurrentLinkedQueue<>();
+    private final AtomicLong wallMs = new AtomicLong(1_030);
     private final FetchInterval interval =
-            new FetchInterval(0, () -> 1_030, (task, delay) -> timers.add(new Timer(task, delay.toMillis())));
+            new FetchInterval(0, wallMs::get, (task, delay) -> timers.add(new Timer(task, delay.toMillis())));
     private final FetchPace pace = new FetchPace(System::nanoTime, queues.get(0)::schedule);
     private final AtomicInteger interruptions = new AtomicInteger();
     private final AtomicInteger appends = new AtomicInteger();
@@ -118,8 +119,15 @@ final class FetchRoundsTest {
     }
 
     private void round() {
+        wallMs.addAndGet(100);
         fire(100);
         settle();
+    }
+
+    private void rounds(int count) {
+        for (int each = 0; each < count; each++) {
+            round();
+        }
     }
 
     /** Leaves all partitions in the active lane, directly after a round. */
@@ -180,12 +188,48 @@ final class FetchRoundsTest {
     }
 
     @Test
+    void frequentRecordsAreFetchedOncePerRoundAndTheSourceHoldsNoRequest() {
+        start(100);
+        for (int record = 0; record < 20; record++) {
+            round();
+            first.write(40);
+            settle();
+            assertThat(first.lag()).isOne();
+            round();
+            assertThat(first.lag()).isZero();
+            assertThat(source.takeFetches()).containsExactly(PLAIN, PLAIN);
+        }
+    }
+
+    @Test
+    void rareRecordsCauseNoEmptyFetch() {
+        start(100);
+        rounds(10);
+        source.takeFetches();
+        for (int record = 0; record < 10; record++) {
+            first.write(40);
+            settle();
+            assertThat(first.lag()).isZero();
+            rounds(4);
+            assertThat(source.takeFetches()).containsExactly(PLAIN);
+        }
+    }
+
+    @Test
+    void aClockThatIsSetBackCausesNoPolling() {
+        start(100);
+        wallMs.addAndGet(-3_600_000);
+        rounds(5);
+        assertThat(source.takeFetches()).containsExactly(PLAIN);
+    }
+
+    @Test
     void aQuietSourceHoldsOneRequestAndItsNextRecordDoesNotWait() {
         start(100);
-        round();
-        round();
-        round();
-        assertThat(source.takeFetches()).containsExactly(PLAIN);
+        rounds(10);
+        source.takeFetches();
+        rounds(10);
+        assertThat(source.takeFetches()).isEmpty();
         first.write(40);
         settle();
         assertThat(appends).hasValue(1);
@@ -304,6 +348,7 @@ final class FetchRoundsTest {
         start(100);
         queues.get(0).post(() -> first.fetch(false));
         settle();
+        wallMs.addAndGet(1_000);
         round();
         for (int record = 0; record < 3; record++) {
             first.write(40);

@@ -94,9 +94,8 @@ final class NettyFetchSession implements FetchSession {
     }
 
     @Override
-    public void maxBytes(int bytes) {
-        FetchOptions before = options;
-        options = new FetchOptions(before.maxWaitMs(), before.minBytes(), bytes);
+    public void options(FetchOptions next) {
+        options = next;
     }
 
     @Override
