@@ -39,8 +39,8 @@ record BrokerCheck(WireClient client, Findings findings) {
 
     /** Tries one partition of each topic, and at least one of each leader. Outlasts a leader election. */
     void run(List<ClusterMetadata.Topic> topics) {
-        long deadlineNanos = System.nanoTime() + ELECTION.toNanos();
         Map<String, Errors> stale = tryLeaders(topics);
+        long deadlineNanos = System.nanoTime() + ELECTION.toNanos();
         while (!stale.isEmpty() && System.nanoTime() - deadlineNanos < 0) {
             LockSupport.parkNanos(BACKOFF.toNanos());
             stale = tryLeaders(refreshed(topics, stale.keySet()));
