@@ -6,11 +6,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tracks how often a lane receives records. A request that the source holds costs it more than two that it completes immediately, so
- * holding pays only when most rounds would be empty. Not thread-safe.
+ * Tracks how often a lane receives records. A request that the source holds costs it about as much as two that it completes immediately,
+ * and each request costs the daemon too. Empty responses therefore pay only if well over half of the rounds have records. Not thread-safe.
  */
 final class Arrivals {
-    private static final int RESPONSES = 4;
+    private static final int RESPONSES = 7;
     private static final int ROUNDS = 10;
 
     private final Deque<Long> timesMs = new ArrayDeque<>();

@@ -130,6 +130,16 @@ final class FetchRoundsTest {
         }
     }
 
+    private void busyRounds(int count) {
+        for (int each = 0; each < count; each++) {
+            first.write(40);
+            settle();
+            round();
+        }
+        source.takeFetches();
+        appends.set(0);
+    }
+
     /** Leaves all partitions in the active lane, directly after a round. */
     private void start(long intervalMs) {
         interval.set(intervalMs);
@@ -190,7 +200,9 @@ final class FetchRoundsTest {
     @Test
     void frequentRecordsAreFetchedOncePerRoundAndTheSourceHoldsNoRequest() {
         start(100);
-        for (int record = 0; record < 20; record++) {
+        busyRounds(10);
+        for (int record = 0; record < 10; record++) {
+            busyRounds(3);
             round();
             first.write(40);
             settle();
@@ -202,7 +214,7 @@ final class FetchRoundsTest {
     }
 
     @Test
-    void rareRecordsCauseNoEmptyFetch() {
+    void recordsInEverySecondRoundCauseNoEmptyFetch() {
         start(100);
         rounds(10);
         source.takeFetches();
@@ -210,7 +222,7 @@ final class FetchRoundsTest {
             first.write(40);
             settle();
             assertThat(first.lag()).isZero();
-            rounds(4);
+            rounds(2);
             assertThat(source.takeFetches()).containsExactly(PLAIN);
         }
     }
@@ -218,6 +230,7 @@ final class FetchRoundsTest {
     @Test
     void aClockThatIsSetBackCausesNoPolling() {
         start(100);
+        busyRounds(10);
         wallMs.addAndGet(-3_600_000);
         rounds(5);
         assertThat(source.takeFetches()).containsExactly(PLAIN);
@@ -226,7 +239,8 @@ final class FetchRoundsTest {
     @Test
     void aQuietSourceHoldsOneRequestAndItsNextRecordDoesNotWait() {
         start(100);
-        rounds(10);
+        busyRounds(10);
+        rounds(5);
         source.takeFetches();
         rounds(10);
         assertThat(source.takeFetches()).isEmpty();
