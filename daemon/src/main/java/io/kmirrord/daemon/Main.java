@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.logging.log4j.LogManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
  * {@code io.kmirrord.daemon.Main FILE}: runs until SIGTERM, and ends within 10 s of it. Exit code 2, with every problem
@@ -103,6 +104,9 @@ public final class Main {
             ConfigFile file = file(args);
             DaemonConfig config = file.read();
             log = LoggerFactory.getLogger(Main.class);
+            // The bridge client and the HTTP server log through the JDK, whose own handler escapes nothing.
+            SLF4JBridgeHandler.removeHandlersForRootLogger();
+            SLF4JBridgeHandler.install();
             log.info(
                     "kmirrord starts: bridge {}, destination {}, version {}",
                     config.append().bridgeSocket(),

@@ -58,17 +58,7 @@ final class MainIT {
     @Test
     void sigtermEndsItInTimeWithASilentDestinationAndWithoutABridge() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                DaemonProcess daemon = new DaemonProcess(
-                        "daemon",
-                        folder,
-                        JavaCommand.ownClassPath(),
-                        Map.of(
-                                "bootstrap.servers", "127.0.0.1:" + silent.getLocalPort(),
-                                "http.listen",
-                                        "127.0.0.1:"
-                                                + FreePorts.pick(1, new Random())
-                                                        .get(0),
-                                "bridge.socket", folder.resolve("none.sock").toString()))) {
+                DaemonProcess daemon = daemon(silent, "none.sock")) {
             daemon.start();
             assertThat(Poll.until(START, () -> daemon.logTail(50).contains("metrics and health on")))
                     .as(() -> daemon.logTail(50))
@@ -78,5 +68,31 @@ final class MainIT {
             assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(STOP_BOUND);
             assertThat(daemon.logTail(5)).contains("stopped");
         }
+    }
+
+    @Test
+    void aMissingBridgeIsLoggedOnOneEscapedLine() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                DaemonProcess daemon = daemon(silent, "no\u001bne.sock")) {
+            daemon.start();
+            assertThat(Poll.until(START, () -> daemon.logTail(50).contains("retrying indefinitely")))
+                    .as(() -> daemon.logTail(50))
+                    .isTrue();
+            assertThat(daemon.logTail(50))
+                    .containsPattern("(?m)^\\S+Z WARN .* ClientLoop: storage bridge at .*no\\?ne.sock not connected")
+                    .doesNotContain("\u001b");
+        }
+    }
+
+    private DaemonProcess daemon(ServerSocket destination, String socket) {
+        int port = FreePorts.pick(1, new Random()).get(0);
+        return new DaemonProcess(
+                "daemon",
+                folder,
+                JavaCommand.ownClassPath(),
+                Map.of(
+                        "bootstrap.servers", "127.0.0.1:" + destination.getLocalPort(),
+                        "http.listen", "127.0.0.1:" + port,
+                        "bridge.socket", folder.resolve(socket).toString()));
     }
 }
