@@ -105,7 +105,7 @@ final class SourceCheck {
                     passed.accept(new SourceListing(answer, connection.profile().policy()), admin);
                 }
             }
-            findings.summary(Plural.of(names.size(), "topic") + ", "
+            findings.summary(counted(names, stateTopic) + ", "
                     + Plural.of(answer.brokers().size(), "broker") + ", cluster " + answer.clusterId());
         } catch (ProfileException e) {
             findings.add(
@@ -114,6 +114,12 @@ final class SourceCheck {
             failed("connection", e);
         }
         return findings;
+    }
+
+    /** The operator compares this count with the mirror's topics, and the state topic is not one of them. */
+    static String counted(Set<String> tried, String stateTopic) {
+        int count = tried.size() - (tried.contains(stateTopic) ? 1 : 0);
+        return (count == MOST_TOPICS ? "the first " : "") + Plural.of(count, "topic");
     }
 
     private static <T> T await(CompletableFuture<T> answer) {

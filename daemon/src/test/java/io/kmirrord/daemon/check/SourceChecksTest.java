@@ -23,9 +23,12 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -139,6 +142,17 @@ final class SourceChecksTest {
         ask("r", 3, "source.profile", "west", 2_000);
         assertThat(answer("r").done()).isFalse();
         assertThat(expectedCluster).isEqualTo("first");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0 topics", "1, 1 topic", "499, 499 topics", "500, the first 500 topics"})
+    void onlyTheTopicsOfTheMirrorAreCounted(int topics, String expected) {
+        Set<String> tried = new HashSet<>();
+        IntStream.range(0, topics).forEach(index -> tried.add("orders-" + index));
+        assertThat(SourceCheck.counted(tried, "__mirror_state")).isEqualTo(expected);
+
+        tried.add("__mirror_state");
+        assertThat(SourceCheck.counted(tried, "__mirror_state")).isEqualTo(expected);
     }
 
     /** A topic with one partition for each leader. */
