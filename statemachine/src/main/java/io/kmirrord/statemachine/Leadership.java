@@ -39,7 +39,7 @@ final class Leadership {
             return Step.ignore(state, "no desired state of this topic");
         }
         Recorded recorded = believed(event);
-        if (recorded != null && recorded.id().leaderEpoch() > event.leaderEpoch()) {
+        if (recorded != null && isOfLaterLeader(recorded, event)) {
             return Step.ignore(
                     state, "the state topic knows leader epoch " + recorded.id().leaderEpoch());
         }
@@ -47,6 +47,16 @@ final class Leadership {
                 ? fresh(state.partition(), desired, event)
                 : Records.restore(state.partition(), recorded, desired, event.settings());
         return begin(base, desired, event, now);
+    }
+
+    /**
+     * The topic may have been recreated between two generations, and a partition that is added to it later starts at leader epoch 0.
+     * A former leader that passes this test does no harm: the real one also enters the fence's generation, with a higher epoch.
+     */
+    private static boolean isOfLaterLeader(Recorded recorded, Event.LeadershipGained event) {
+        FenceSeen fence = event.fence();
+        boolean overtaken = fence != null && fence.generation() > recorded.id().generation();
+        return !overtaken && recorded.id().leaderEpoch() > event.leaderEpoch();
     }
 
     /**

@@ -204,6 +204,31 @@ final class StoppingTest {
     }
 
     @Test
+    void aPartitionThatIsAddedToARecreatedTopicIgnoresTheEpochOfItsPredecessor() {
+        DesiredState started = desired(2, 0, Desired.MIRRORING);
+        FenceSeen fence = new FenceSeen(2, FencePhase.MIRRORING, -1);
+        Walk afterStop =
+                new Walk().lead(0, started, Walk.SETTINGS, Walk.stopped().recorded(), fence);
+        Walk withoutStop = new Walk()
+                .lead(0, started, Walk.SETTINGS, Walk.mirroring().recorded(), fence)
+                .fail(FailureCode.GENERATION_OVERTAKEN)
+                .result(id -> new Event.HighWatermarkReached(id, 0, -1));
+
+        for (Walk added : List.of(afterStop, withoutStop)) {
+            assertThat(added.recorded().state()).isEqualTo(StateName.PREPARING);
+            assertThat(added.recorded().id().generation()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aFormerLeaderDoesNotBeginTheNextGeneration() {
+        FenceSeen fence = new FenceSeen(1, FencePhase.STOPPED, E);
+        Recorded stopped = Walk.stopped().recorded();
+        Walk former = new Walk().lead(20, desired(2, 0, Desired.MIRRORING), Walk.SETTINGS, stopped, fence);
+        assertThat(former.last().outcome()).isEqualTo(Step.Outcome.IGNORE);
+    }
+
+    @Test
     void aPartitionThatMissedItsStopEndsItsGenerationWithoutOpening() {
         Walk missed = new Walk()
                 .lead(

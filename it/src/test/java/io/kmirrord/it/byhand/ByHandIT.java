@@ -148,9 +148,7 @@ class ByHandIT {
             "Manual changes: partitions added here are fenced and FAILED until the source has them, then copied; and the others go on")
     void partitionsAreAdded() throws Exception {
         TopicPartition first = mirrored("widened");
-        admin.createPartitions(Map.of("widened", NewPartitions.increaseTo(2)))
-                .all()
-                .get();
+        widen(admin, "widened");
         assertThat(Poll.until(SOON, () -> {
                     var second = fixture.mirrors()
                             .states(fixture.mirror(), "widened")
@@ -172,12 +170,56 @@ class ByHandIT {
                         SOON, () -> fixture.destinationOffsets().require(first).highWatermark() == 1_100))
                 .as(fixture::daemonLogs)
                 .isTrue();
-        there.admin()
-                .createPartitions(Map.of("widened", NewPartitions.increaseTo(2)))
-                .all()
-                .get();
+        widen(there.admin(), "widened");
         Records.write(fixture.source(), "widened", 2, 100);
         fixture.awaitMirrored(List.of("widened"));
+    }
+
+    @Test
+    void aPartitionOfADeletedTopicReturnsFromTheSource() throws Exception {
+        recreateWithoutItsSecondPartition("regrown");
+        widen(there.admin(), "regrown");
+        Records.write(fixture.source(), "regrown", 2, 100);
+        fixture.awaitMirrored(List.of("regrown"));
+
+        assertThat(run("promote --yes", "regrown").out()).contains("all 2 partitions are done", "Lost: 0 records");
+    }
+
+    @Test
+    void aPartitionOfADeletedTopicReturnsAfterAStop() throws Exception {
+        recreateWithoutItsSecondPartition("reopened");
+        run("stop --yes", "reopened");
+        widen(admin, "reopened");
+        TopicPartition added = new TopicPartition("reopened", 1);
+        Records.write(fixture.destination(), added, 10, 10);
+
+        assertThat(run("stop --yes", "reopened").out()).contains("all 2 partitions are done");
+        assertThat(fixture.destinationOffsets().require(added).highWatermark()).isEqualTo(10);
+    }
+
+    /** Leaves a state of partition 1 whose leader epoch is far above that of a new partition. */
+    private static void recreateWithoutItsSecondPartition(String topic) throws Exception {
+        mirrored(topic);
+        widen(admin, topic);
+        fixture.mirrors().request(fixture.mirror(), List.of(topic), Desired.STOPPED);
+        fixture.mirrors().awaitState(fixture.mirror(), topic, 2, StateName.STOPPED, SOON);
+        admin.deleteTopics(List.of(topic)).all().get();
+        assertThat(Poll.until(SOON, () -> !exists(topic))).isTrue();
+        run("start", topic);
+        fixture.awaitMirrored(List.of(topic));
+    }
+
+    private static void widen(Admin cluster, String topic) throws Exception {
+        cluster.createPartitions(Map.of(topic, NewPartitions.increaseTo(2)))
+                .all()
+                .get();
+    }
+
+    private static Console run(String command, String topic) {
+        String line = command + " " + fixture.mirror() + " --topics " + topic;
+        Console console = Console.at(fixture.destination(), line.split(" ", -1));
+        assertThat(console.exitCode()).as(console.toString()).isEqualTo(ExitCode.OK);
+        return console;
     }
 
     @Test
@@ -261,9 +303,7 @@ class ByHandIT {
         fixture.mirrors().request(fixture.mirror(), List.of("ended"), Desired.STOPPED);
         fixture.mirrors().awaitState(fixture.mirror(), "ended", 1, StateName.STOPPED, SOON);
         Records.write(fixture.destination(), partition, 10, 10);
-        admin.createPartitions(Map.of("ended", NewPartitions.increaseTo(2)))
-                .all()
-                .get();
+        widen(admin, "ended");
         assertThat(Poll.until(
                         SOON,
                         () -> fixture.destinationOffsets().of(List.of("ended")).size() == 2))
