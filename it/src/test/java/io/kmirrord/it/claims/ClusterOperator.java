@@ -21,8 +21,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
@@ -220,11 +222,35 @@ final class ClusterOperator {
     }
 
     private void failDisk() {
+        TopicPartition followed = new TopicPartition(ballast(), 0);
+        int id = broker().id();
+        NewTopics.create(
+                cluster.admin(),
+                Patience.RECOVERY,
+                new NewTopic(ballast(), Map.of(0, List.of(id % 3 + 1, (id + 1) % 3 + 1, id))));
+        Testbed.awaitMetadata(cluster.site());
+        moveToDisk(followed);
         moveToDisk(scenario.first(Topic.STATE));
         cluster.await("the log directory is damaged", obstacle().toFile()::mkdir);
         List<TopicPartition> offline =
                 assignment.keySet().stream().filter(this::isOnDisk).toList();
         cluster.await(offline + " are offline in " + disk(), () -> outOfSync().containsAll(offline));
+        history.add("the log directory is offline");
+        awaitCommit(followed);
+    }
+
+    /**
+     * A leader expects a running broker's replica back in the ISR for {@code replica.lag.time.max.ms}, and holds the high watermark for
+     * it. Until then Kafka acknowledges no {@code acks=all} write, so I23 does not apply. Only a further write ends that wait.
+     */
+    private void awaitCommit(TopicPartition empty) {
+        try (Producer<String, String> producer = Clients.plain(cluster.bootstrapServers(), "1")) {
+            cluster.await("Kafka commits records in " + empty, () -> {
+                answer(producer.send(new ProducerRecord<>(empty.topic(), "probe")));
+                ListOffsetsResult ends = cluster.admin().listOffsets(Map.of(empty, OffsetSpec.latest()));
+                return answer(ends.partitionResult(empty)).offset() > 0;
+            });
+        }
     }
 
     /** A directory of this name fails the next checkpoint of the high watermarks, and Kafka takes the log directory offline. */
