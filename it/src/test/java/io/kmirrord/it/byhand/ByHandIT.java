@@ -182,7 +182,8 @@ class ByHandIT {
         Records.write(fixture.source(), "regrown", 2, 100);
         fixture.awaitMirrored(List.of("regrown"));
 
-        assertThat(run("promote --yes", "regrown").out()).contains("all 2 partitions are done", "no unreplicated record");
+        assertThat(run("promote --yes", "regrown").out())
+                .contains("all 2 partitions are done", "no unreplicated record");
     }
 
     @Test
