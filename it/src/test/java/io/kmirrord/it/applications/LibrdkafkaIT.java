@@ -72,6 +72,7 @@ final class LibrdkafkaIT {
         switchOver("east", "west");
 
         assertThat(resume("west").stop(Duration.ofMinutes(1))).isTrue();
+        tour.awaitNoMembersOnEast("rdkafka");
         tour.promoteEast();
         tour.requireValues("east", OUTPUT, tour.values("west", OUTPUT));
 

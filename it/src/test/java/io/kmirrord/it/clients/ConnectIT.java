@@ -118,6 +118,7 @@ final class ConnectIT {
     @Order(4)
     void afterAPromotionEveryLineIsWrittenOnce() {
         worker.stop();
+        tour.awaitNoMembersOnEast(ConnectWorker.SINK_GROUP);
         tour.promoteEast();
         resume("east");
     }

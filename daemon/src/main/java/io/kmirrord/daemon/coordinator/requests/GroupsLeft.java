@@ -248,7 +248,7 @@ final class GroupsLeft {
         if (rule == Rule.SWITCHING && rereads) {
             obstacles.add(Obstacle.passing(Cause.GROUP_ACTIVE, text + " (stop them, or pass --confirm-consumers)"));
         } else if (rule != Rule.SWITCHED) {
-            notes.add(text);
+            notes.add(text + (rereads ? "; it is not synced, so consumers that move may read records again" : ""));
         }
     }
 

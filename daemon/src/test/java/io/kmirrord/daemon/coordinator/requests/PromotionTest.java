@@ -159,8 +159,18 @@ final class PromotionTest {
         assertThat(outcome.done()).as(outcome.message()).isTrue();
         assertThat(outcome.message()).startsWith("2 partitions have caught up with");
         assertThat(outcome.details()).containsEntry(PromotionCheck.GENERATION, "7");
-        assertThat(outcome.details().get(PromotionCheck.NOTES)).startsWith("group moved has active members");
+        assertThat(outcome.details().get(PromotionCheck.NOTES))
+                .startsWith("group moved has active members")
+                .endsWith("may read records again");
         assertThat(site.groups.committed("g", A0)).isEqualTo(new CommittedOffset(80, 3, ""));
+    }
+
+    @Test
+    void aGroupThatMovedWithItsOffsetsIsNotSaidToReadRecordsAgain() {
+        source.fake().commit("moved", A0, new CommittedOffset(80, 3, ""));
+        site.groups.commit("moved", A0, new CommittedOffset(90, 3, ""));
+        site.groups.kind("moved", GroupList.Kind.ACTIVE);
+        assertThat(promote().details().get(PromotionCheck.NOTES)).endsWith("which commit their own offsets");
     }
 
     private RecordValue.Outcome switchover(boolean fenced, long stoppedMs) {
