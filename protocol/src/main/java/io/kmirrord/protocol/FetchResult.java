@@ -26,6 +26,9 @@ public interface FetchResult extends AutoCloseable {
 
     FetchTiming timing();
 
+    /** Returns the connection that carried it. One that closes between two fetches is replaced without a failed fetch. */
+    BrokerConnection connection();
+
     /** Closes all partitions. Idempotent. */
     @Override
     void close();

@@ -73,9 +73,6 @@ public interface FetchSession extends AutoCloseable {
     /** Replaces the options, between two fetches. No value may exceed the one that the session was opened with. */
     void options(FetchOptions next);
 
-    /** Returns the number of connections that have carried its fetches. An idle one is replaced without a failed fetch. */
-    int connections();
-
     /**
      * Ends the session at the broker (best effort) and closes the connection. A fetch in flight completes
      * exceptionally; results already handed out stay valid. Idempotent, does not block.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.prefix;
 
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.EpochEnd;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
@@ -44,11 +45,6 @@ record PrefixedFetches(Renaming<TopicPartition> partitions) {
             @Override
             public void options(FetchOptions next) {
                 session.options(next);
-            }
-
-            @Override
-            public int connections() {
-                return session.connections();
             }
 
             @Override
@@ -123,6 +119,11 @@ record PrefixedFetches(Renaming<TopicPartition> partitions) {
         @Override
         public int sizeInBytes() {
             return source.sizeInBytes();
+        }
+
+        @Override
+        public BrokerConnection connection() {
+            return source.connection();
         }
 
         @Override

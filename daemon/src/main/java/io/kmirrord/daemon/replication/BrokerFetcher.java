@@ -5,6 +5,7 @@ import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.replication.FetchLane.Load;
 import io.kmirrord.daemon.shard.CpuShare;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.WireClient;
@@ -53,6 +54,8 @@ public final class BrokerFetcher implements AutoCloseable {
     private final Runnable onInterruption;
     /** An interruption was reported, and the broker has not responded since. */
     private boolean interrupted;
+    /** Of the last response in any lane or to a read-ahead; null if there was none since the last interruption. */
+    private @Nullable BrokerConnection lastConnection;
 
     private boolean pumping;
     private boolean closed;
@@ -102,7 +105,8 @@ public final class BrokerFetcher implements AutoCloseable {
         active = new Membership(shared.active());
         idle = new Membership(shared.idle());
         memberships = List.of(catchUp, active, idle);
-        ahead = new ReadAheads(queue, () -> source.parallelFetches(brokerId), maxBytes, pace, this::ordinary);
+        ahead = new ReadAheads(
+                queue, () -> source.parallelFetches(brokerId), maxBytes, pace, this::ordinary, this::respondedOn);
         memberships.forEach(each -> each.lane.join(each));
     }
 
@@ -146,7 +150,7 @@ public final class BrokerFetcher implements AutoCloseable {
 
     private void send(FetchTarget target) {
         Place place = places.computeIfAbsent(target.position().partition(), first -> new Place(catchUp));
-        // After a silence, only a lane that has been connected before can notice a restart of the broker.
+        // After a silence, only a lane that was connected before can notice that the broker's host has crashed.
         if (!target.caughtUp() || place.bulk || !isResponding()) {
             catchUp.admit(place, target);
             return;
@@ -167,6 +171,21 @@ public final class BrokerFetcher implements AutoCloseable {
 
     private boolean isResponding() {
         return active.isResponding() || idle.isResponding() || catchUp.isResponding();
+    }
+
+    /** Notices a restart that broke no fetch, because the next fetch used another lane or was a read-ahead. */
+    private void respondedOn(BrokerConnection connection) {
+        if (!closed && lastConnection != null && !lastConnection.equals(connection) && !lastConnection.isOpen()) {
+            interrupt();
+        }
+        lastConnection = connection;
+    }
+
+    private void interrupt() {
+        interrupted = true;
+        lastConnection = null;
+        memberships.forEach(each -> each.respondedNanos = null);
+        onInterruption.run();
     }
 
     private static boolean isWithin(@Nullable Long nanos, Duration time) {
@@ -297,7 +316,7 @@ public final class BrokerFetcher implements AutoCloseable {
         }
 
         private void distribute(FetchLane.Response response) {
-            noteConnection(response.reconnected());
+            noteConnection(response);
             if (this == catchUp && response.load() != Load.EMPTY) {
                 ahead.measured(response.whole());
             }
@@ -324,18 +343,13 @@ public final class BrokerFetcher implements AutoCloseable {
          * Runs before the listeners get a response, so that the data of a new connection can still be discarded. A broker closes
          * unused connections, so a new one for an unused lane is no sign of a restart while another lane gets responses.
          */
-        private void noteConnection(boolean reconnected) {
-            if (reconnected && !interrupted && (isResponding() || !BrokerFetcher.this.isResponding())) {
+        private void noteConnection(FetchLane.Response response) {
+            if (response.reconnected() && !interrupted && (isResponding() || !BrokerFetcher.this.isResponding())) {
                 interrupt();
             }
+            respondedOn(response.whole().connection());
             interrupted = false;
             respondedNanos = System.nanoTime();
-        }
-
-        private void interrupt() {
-            interrupted = true;
-            memberships.forEach(each -> each.respondedNanos = null);
-            onInterruption.run();
         }
 
         private Place placeOf(FetchTarget target) {

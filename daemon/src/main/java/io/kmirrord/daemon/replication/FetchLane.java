@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.replication;
 
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
@@ -67,8 +68,8 @@ final class FetchLane {
     private Runnable afterProcessing = () -> {};
     private boolean closed;
     private int failures;
-    /** Of the session, at its last response; 0 before the first. */
-    private int connections;
+    /** Of the session, at its last response; null before the first. */
+    private @Nullable BrokerConnection connection;
 
     private Load load = Load.EMPTY;
     private long expectedBytes;
@@ -265,7 +266,7 @@ final class FetchLane {
         synchronized (this) {
             open = session;
             session = null;
-            connections = 0;
+            connection = null;
             known.clear();
         }
         if (open != null) {
@@ -274,24 +275,20 @@ final class FetchLane {
     }
 
     /** Returns the calls that hand the response over. */
-    private List<Runnable> answered(FetchResult result) {
-        FetchSession open = session();
-        int connected = open == null ? 0 : open.connections();
-        synchronized (this) {
-            if (closed) {
-                return List.of(result::close);
-            }
-            failures = 0;
-            boolean reconnected = connections > 0 && connected > connections;
-            connections = connected;
-            load = loadOf(result);
-            if (load != Load.EMPTY && rounds != null) {
-                arrivals.add(rounds.interval());
-            }
-            expectedBytes = load == Load.EMPTY ? 0 : Math.max(4L * result.sizeInBytes(), expectedBytes / 2);
-            startProcessing();
-            return divide(result, reconnected);
+    private synchronized List<Runnable> answered(FetchResult result) {
+        if (closed) {
+            return List.of(result::close);
         }
+        failures = 0;
+        boolean reconnected = connection != null && !connection.equals(result.connection());
+        connection = result.connection();
+        load = loadOf(result);
+        if (load != Load.EMPTY && rounds != null) {
+            arrivals.add(rounds.interval());
+        }
+        expectedBytes = load == Load.EMPTY ? 0 : Math.max(4L * result.sizeInBytes(), expectedBytes / 2);
+        startProcessing();
+        return divide(result, reconnected);
     }
 
     private Load loadOf(FetchResult result) {

@@ -5,6 +5,7 @@ import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.limits.Allowance;
 import io.kmirrord.daemon.limits.FetchPace;
 import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchedPartition;
 import io.kmirrord.protocol.ParallelFetches;
@@ -46,6 +47,7 @@ final class ReadAheads implements AutoCloseable {
     private final int maxBytes;
     private final FetchPace.Mirror pace;
     private final Consumer<FetchTarget> ordinary;
+    private final Consumer<BrokerConnection> onResponse;
     private final Map<TopicIdPartition, Entry> entries = new HashMap<>();
     private ReadWindow window = ReadWindow.START;
     private @Nullable ParallelFetches fetches;
@@ -83,13 +85,16 @@ final class ReadAheads implements AutoCloseable {
      * @param maxBytes of one answer
      * @param pace whose turns the reads await
      * @param ordinary fetches what cannot be read ahead
+     * @param onResponse called before the data of a response is used; may stop partitions
      */
     ReadAheads(
             EventQueue queue,
             Supplier<ParallelFetches> opener,
             int maxBytes,
             FetchPace.Mirror pace,
-            Consumer<FetchTarget> ordinary) {
+            Consumer<FetchTarget> ordinary,
+            Consumer<BrokerConnection> onResponse) {
+        this.onResponse = onResponse;
         this.pace = pace;
         this.queue = queue;
         this.opener = opener;
@@ -293,6 +298,9 @@ final class ReadAheads implements AutoCloseable {
 
     private void arrived(Entry entry, ReadAhead.Read read, @Nullable FetchResult result, @Nullable Throwable problem) {
         pace.spent((result == null ? 0 : result.sizeInBytes()) - read.position().maxBytes(), true, entry.allowance);
+        if (result != null) {
+            onResponse.accept(result.connection());
+        }
         if (!entry.equals(entries.get(entry.partition))) {
             abandoned--;
             if (result != null) {

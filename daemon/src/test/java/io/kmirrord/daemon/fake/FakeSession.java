@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
@@ -32,8 +33,7 @@ final class FakeSession implements FetchSession {
 
     private int maxBytes;
     private boolean holds = true;
-    private int connections;
-    private int restarts = -1;
+    private BrokerConnection connection = () -> false;
 
     FakeSession(FakeSource source) {
         this.source = source;
@@ -48,22 +48,15 @@ final class FakeSession implements FetchSession {
     }
 
     @Override
-    public int connections() {
-        synchronized (source) {
-            return connections;
-        }
-    }
-
-    @Override
     public CompletableFuture<FetchResult> fetch(
             Collection<FetchPosition> changed, Collection<TopicIdPartition> removed) {
         synchronized (source) {
             if (waiting != null) {
                 throw new IllegalStateException("the last fetch has not completed yet");
             }
-            if (restarts != source.restarts) {
-                restarts = source.restarts;
-                connections++;
+            if (!connection.isOpen()) {
+                int restarts = source.restarts.get();
+                connection = () -> source.restarts.get() == restarts;
             }
             int added = (int) changed.stream()
                     .filter(position -> !positions.containsKey(position.partition()))
@@ -113,7 +106,7 @@ final class FakeSession implements FetchSession {
             positions.values().forEach(position -> answer(position, answers));
             if (!answers.isEmpty()) {
                 waiting = null;
-                open.complete(new Result(List.copyOf(answers), source.roundTripNanos, false));
+                open.complete(new Result(List.copyOf(answers), source.roundTripNanos, false, connection));
             }
         }
     }
@@ -134,7 +127,7 @@ final class FakeSession implements FetchSession {
                 }
             });
             waiting = null;
-            open.complete(new Result(List.copyOf(answers), source.roundTripNanos, false));
+            open.complete(new Result(List.copyOf(answers), source.roundTripNanos, false, connection));
         }
     }
 
@@ -144,7 +137,7 @@ final class FakeSession implements FetchSession {
             CompletableFuture<FetchResult> open = waiting;
             waiting = null;
             if (open != null) {
-                open.complete(new Result(List.of(), source.roundTripNanos, true));
+                open.complete(new Result(List.of(), source.roundTripNanos, true, connection));
             }
         }
     }
@@ -199,7 +192,8 @@ final class FakeSession implements FetchSession {
         }
     }
 
-    private record Result(List<FetchedPartition> partitions, long nanos, boolean throttled) implements FetchResult {
+    private record Result(List<FetchedPartition> partitions, long nanos, boolean throttled, BrokerConnection connection)
+            implements FetchResult {
         @Override
         public int sizeInBytes() {
             return partitions.stream()

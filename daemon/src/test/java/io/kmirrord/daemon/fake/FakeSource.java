@@ -58,7 +58,7 @@ public final class FakeSource implements WireClient {
     private BiFunction<Integer, byte[], CompletableFuture<Optional<byte[]>>> agent =
             (broker, payload) -> CompletableFuture.completedFuture(Optional.empty());
     boolean stalled;
-    int restarts;
+    final AtomicInteger restarts = new AtomicInteger();
     private Errors epochError = Errors.NONE;
     private @Nullable WireException refusal;
     private @Nullable CompletableFuture<ClusterMetadata> held;
@@ -88,7 +88,7 @@ public final class FakeSource implements WireClient {
 
     /** Restarts the broker with another log, faster than a client reconnects: only the open fetches fail. */
     public synchronized void restore(TopicPartition partition, List<FakeBatch> log) {
-        restarts++;
+        restarts.incrementAndGet();
         logs.put(partition, new ArrayList<>(log));
         List.copyOf(sessions).forEach(FakeSession::close);
     }

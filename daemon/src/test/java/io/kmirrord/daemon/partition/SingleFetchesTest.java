@@ -3,6 +3,7 @@ package io.kmirrord.daemon.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
@@ -58,11 +59,6 @@ final class SingleFetchesTest {
         }
 
         @Override
-        public int connections() {
-            return 1;
-        }
-
-        @Override
         public void close() {
             closed = true;
         }
@@ -82,6 +78,11 @@ final class SingleFetchesTest {
         @Override
         public int sizeInBytes() {
             return 0;
+        }
+
+        @Override
+        public BrokerConnection connection() {
+            throw new AssertionError("single fetches do not compare connections");
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.LogRange;
 import io.kmirrord.daemon.sync.groups.LogRanges;
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.FetchPosition;
@@ -149,6 +150,11 @@ final class PrefixedClientsTest {
     private record EmptyResult(
             List<FetchedPartition> partitions, boolean throttled, int sizeInBytes, AtomicBoolean closed)
             implements FetchResult {
+        @Override
+        public BrokerConnection connection() {
+            throw new AssertionError("an abandoned result is not read");
+        }
+
         @Override
         public FetchTiming timing() {
             throw new AssertionError("an abandoned result is not read");

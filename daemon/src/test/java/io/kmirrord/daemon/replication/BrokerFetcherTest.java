@@ -19,14 +19,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lanes and failures of the fetches from one broker. */
 final class BrokerFetcherTest {
@@ -68,6 +72,10 @@ final class BrokerFetcherTest {
         /** Of the fetch at an offset. */
         LongToIntFunction maxBytes = offset -> 1000;
 
+        boolean caughtUp;
+        /** Runs after each response, while the partition has no fetch. */
+        Runnable betweenFetches = () -> {};
+
         Reader(TopicIdPartition partition, boolean endless) {
             this.partition = partition;
             this.endless = endless;
@@ -82,7 +90,7 @@ final class BrokerFetcherTest {
                     new FetchPosition(partition, next.get(), 3, -1, maxBytes.applyAsInt(next.get())),
                     this,
                     false,
-                    false,
+                    caughtUp,
                     new Allowance()));
         }
 
@@ -96,6 +104,7 @@ final class BrokerFetcherTest {
             answer.close();
             assertThat(headers.get(0).baseOffset()).isEqualTo(next.get());
             next.set(headers.get(headers.size() - 1).nextOffset());
+            betweenFetches.run();
             if (endless) {
                 write();
             }
@@ -186,6 +195,44 @@ final class BrokerFetcherTest {
         await(() -> reader.next.get() == 10);
         assertThat(interruptions).hasValue(1);
         assertThat(refreshes).as("failed fetches").hasValue(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theFirstConnectionOfALaneIsAnInterruptionOnlyAfterARestart(boolean restart) {
+        Reader reader = new Reader(HOT, false);
+        reader.caughtUp = true;
+        assertThat(interruptionsBeforeSecondResponse(reader, restart)).isEqualTo(restart ? 1 : 0);
+        assertThat(source.fetched()).as("sessions").hasSizeGreaterThan(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theConnectionOfAReadAheadIsAnInterruptionOnlyAfterARestart(boolean restart) {
+        source.roundTrip(Duration.ofMillis(100));
+        assertThat(interruptionsBeforeSecondResponse(new Reader(HOT, false), restart))
+                .isEqualTo(restart ? 1 : 0);
+        assertThat(source.readsAhead()).isPositive();
+    }
+
+    private int interruptionsBeforeSecondResponse(Reader reader, boolean restart) {
+        fetcher = fetcher(Integer.MAX_VALUE);
+        List<FakeBatch> log = IntStream.range(0, 3_000)
+                .mapToObj(i -> FakeBatch.of(5L * i, 5, 3))
+                .toList();
+        source.restore(HOT.topicPartition(), log);
+        List<Integer> counts = new CopyOnWriteArrayList<>();
+        reader.maxBytes = offset -> 20_000;
+        reader.betweenFetches = () -> {
+            counts.add(interruptions.get());
+            if (restart && counts.size() == 1) {
+                source.restore(HOT.topicPartition(), log);
+            }
+        };
+        reader.start();
+        await(() -> reader.next.get() == 5L * log.size());
+        assertThat(refreshes).as("failed fetches").hasValue(0);
+        return counts.get(1);
     }
 
     @Test

@@ -50,13 +50,11 @@ final class MirrorCopiesTest extends CopyFixture {
     }
 
     @Test
-    void aSourceThatIsRestoredDuringAFetchIsComparedBeforeItsDataIsAppended() {
+    void aSourceThatIsRestoredBetweenTwoFetchesIsComparedBeforeItsDataIsAppended() {
         byte[] old = fill(P0, 0, 2, 3);
         view(ID, 3);
         led(P0, 13);
         await(() -> bridge.log(P0).end() == 10);
-        // Without an open fetch, an instant restore can go unnoticed (hazards.md#restored-source).
-        await(() -> source.fetched().stream().anyMatch(asked -> !asked.isEmpty()));
         tail = tail(Tail.DIFFERENT, FakeBatch.of(5, 5, 3));
         source.restore(
                 name(P0),

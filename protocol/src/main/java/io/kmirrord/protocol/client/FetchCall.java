@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.protocol.client;
 
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.FetchOptions;
 import io.kmirrord.protocol.FetchTiming;
 import io.kmirrord.protocol.net.ApiVersionTable;
@@ -15,6 +16,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /** One fetch of a session. Confined to the event loop of the session. */
 final class FetchCall implements Call<RawFetch> {
+    private final BrokerConnection connection;
     private final SessionState state;
     private final FetchOptions options;
     private final ByteBudget.Reservation reservation;
@@ -22,7 +24,13 @@ final class FetchCall implements Call<RawFetch> {
     private long sentNanos;
     private long begunNanos;
 
-    FetchCall(SessionState state, FetchOptions options, ByteBudget.Reservation reservation, Duration timeout) {
+    FetchCall(
+            BrokerConnection connection,
+            SessionState state,
+            FetchOptions options,
+            ByteBudget.Reservation reservation,
+            Duration timeout) {
+        this.connection = connection;
         this.state = state;
         this.options = options;
         this.reservation = reservation;
@@ -77,7 +85,8 @@ final class FetchCall implements Call<RawFetch> {
             }
             FetchTiming timing = new FetchTiming(begunNanos - sentNanos, System.nanoTime() - sentNanos);
             return new Answer<>(
-                    new RawFetch(message, readable.records(), frame, size, timing), message.throttleTimeMs());
+                    new RawFetch(message, readable.records(), frame, size, timing, connection),
+                    message.throttleTimeMs());
         } catch (RuntimeException e) {
             frame.release();
             throw e;

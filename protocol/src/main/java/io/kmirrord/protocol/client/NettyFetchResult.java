@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.protocol.client;
 
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.FetchTiming;
 import io.kmirrord.protocol.FetchedPartition;
@@ -19,6 +20,7 @@ final class NettyFetchResult implements FetchResult {
     private final ByteBudget.Reservation reservation;
     private final int sizeInBytes;
     private final FetchTiming timing;
+    private final BrokerConnection connection;
     private final boolean overQuota;
     private final AtomicInteger open = new AtomicInteger();
     private volatile List<NettyFetchedPartition> partitions = List.of();
@@ -28,6 +30,7 @@ final class NettyFetchResult implements FetchResult {
         this.reservation = reservation;
         this.sizeInBytes = raw.sizeInBytes();
         this.timing = raw.timing();
+        this.connection = raw.connection();
         this.overQuota = raw.message().throttleTimeMs() > 0;
     }
 
@@ -61,6 +64,11 @@ final class NettyFetchResult implements FetchResult {
     @Override
     public int sizeInBytes() {
         return sizeInBytes;
+    }
+
+    @Override
+    public BrokerConnection connection() {
+        return connection;
     }
 
     @Override

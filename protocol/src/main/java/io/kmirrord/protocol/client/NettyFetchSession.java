@@ -17,7 +17,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -48,8 +47,6 @@ final class NettyFetchSession implements FetchSession {
     private final AtomicReference<@Nullable CompletableFuture<FetchResult>> pending = new AtomicReference<>();
 
     private @Nullable CompletableFuture<ByteBudget.Reservation> reserving;
-    private final AtomicInteger connections = new AtomicInteger();
-    private @Nullable Connection lastConnection;
     private volatile boolean closed;
 
     NettyFetchSession(
@@ -98,11 +95,6 @@ final class NettyFetchSession implements FetchSession {
         options = next;
     }
 
-    @Override
-    public int connections() {
-        return connections.get();
-    }
-
     private void attempt(boolean mayRepeat) {
         Futures.onDone(link.ready(), connection -> reserve(connection, mayRepeat), this::failAndRefresh);
     }
@@ -131,12 +123,8 @@ final class NettyFetchSession implements FetchSession {
 
     private void send(Connection connection, ByteBudget.Reservation reservation, boolean mayRepeat) {
         reserving = null;
-        if (!connection.equals(lastConnection)) {
-            lastConnection = connection;
-            connections.incrementAndGet();
-        }
         Futures.onDone(
-                connection.send(new FetchCall(state, options, reservation, timeout)),
+                connection.send(new FetchCall(connection, state, options, reservation, timeout)),
                 raw -> received(raw, reservation, mayRepeat),
                 error -> {
                     reservation.release();

@@ -61,7 +61,7 @@ final class NettyParallelFetches implements ParallelFetches {
         state.update(List.of(position), List.of());
         FetchOptions options = new FetchOptions(0, 0, position.maxBytes());
         Futures.onDone(
-                link.send(new FetchCall(state, options, reservation, timeout)),
+                link.sendOn(connection -> new FetchCall(connection, state, options, reservation, timeout)),
                 raw -> {
                     giveBack(link);
                     received(raw, state, reservation, result);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.protocol.client;
 
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.FetchTiming;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
@@ -13,4 +14,10 @@ import org.apache.kafka.common.message.FetchResponseData;
  * @param frame the network buffer; whoever holds this record releases it once
  * @param sizeInBytes of the frame
  */
-record RawFetch(FetchResponseData message, List<ByteBuf> records, ByteBuf frame, int sizeInBytes, FetchTiming timing) {}
+record RawFetch(
+        FetchResponseData message,
+        List<ByteBuf> records,
+        ByteBuf frame,
+        int sizeInBytes,
+        FetchTiming timing,
+        BrokerConnection connection) {}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.protocol.net;
 
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.ChannelSecurity;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.Peer;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * the order of asking, so the oldest call in flight owns the next frame; any other correlation id closes the
  * connection, as does a call without an answer. Confined to the event loop.
  */
-public final class Connection extends ChannelInboundHandlerAdapter {
+public final class Connection extends ChannelInboundHandlerAdapter implements BrokerConnection {
 
     /** Far above the window of a quota. A peer that asks for weeks must be noticed: it does not answer after this time. */
     private static final int MOST_THROTTLE_MS = 300_000;
@@ -70,6 +71,11 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     /** Returns the peer at the other end. */
     public Peer peer() {
         return peer;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return channel.isOpen();
     }
 
     /** Completes (normally) when the connection is gone. */

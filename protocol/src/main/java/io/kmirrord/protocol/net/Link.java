@@ -8,6 +8,7 @@ import io.kmirrord.protocol.WireException;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -67,12 +68,17 @@ public final class Link implements AutoCloseable {
 
     /** Sends a call, connecting first if needed. Fails with WireException. */
     public <R> CompletableFuture<R> send(Call<R> call) {
+        return sendOn(connection -> call);
+    }
+
+    /** As {@link #send}, for a call that depends on its connection. The function runs on {@link #loop}. */
+    public <R> CompletableFuture<R> sendOn(Function<Connection, Call<R>> call) {
         CompletableFuture<R> result = new CompletableFuture<>();
         onLoop(
                 result,
                 () -> Futures.onDone(
                         connection(),
-                        connection -> Futures.pipe(connection.send(call), result),
+                        connection -> Futures.pipe(connection.send(call.apply(connection)), result),
                         result::completeExceptionally));
         return result;
     }

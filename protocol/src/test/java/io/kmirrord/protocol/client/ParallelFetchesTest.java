@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.protocol.Backoff;
+import io.kmirrord.protocol.BrokerConnection;
 import io.kmirrord.protocol.FetchPosition;
 import io.kmirrord.protocol.FetchResult;
 import io.kmirrord.protocol.ParallelFetches;
@@ -112,6 +113,22 @@ final class ParallelFetchesTest {
                                             Compression.NONE, new SimpleRecord(new byte[100]))))));
         }
         return answer;
+    }
+
+    @Test
+    void aResultShowsThatTheBrokerClosedItsConnectionAfterTheResponse() throws Exception {
+        try (ParallelFetches fetches = client.parallelFetches(1)) {
+            CompletableFuture<FetchResult> response = fetches.fetch(at(5)).orElseThrow();
+            FakeBroker.Received request = received();
+            request.answer(answer(Errors.NONE));
+            try (FetchResult result = response.get(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+                BrokerConnection connection = result.connection();
+                assertThat(connection.isOpen()).isTrue();
+                request.disconnect();
+                // Earlier than the client's own idle timeout.
+                assertThat(Poll.until(LIMIT, () -> !connection.isOpen())).isTrue();
+            }
+        }
     }
 
     @Test
