@@ -202,7 +202,7 @@ final class BrokerFetcherTest {
     void theFirstConnectionOfALaneIsAnInterruptionOnlyAfterARestart(boolean restart) {
         Reader reader = new Reader(HOT, false);
         reader.caughtUp = true;
-        assertThat(interruptionsBeforeSecondResponse(reader, restart)).isEqualTo(restart ? 1 : 0);
+        assertThat(interruptionsAfterResponse(1, reader, restart)).isEqualTo(restart ? 1 : 0);
         assertThat(source.fetched()).as("sessions").hasSizeGreaterThan(1);
     }
 
@@ -210,12 +210,14 @@ final class BrokerFetcherTest {
     @ValueSource(booleans = {true, false})
     void theConnectionOfAReadAheadIsAnInterruptionOnlyAfterARestart(boolean restart) {
         source.roundTrip(Duration.ofMillis(100));
-        assertThat(interruptionsBeforeSecondResponse(new Reader(HOT, false), restart))
+        int responsesBeforeReadAhead = 2;
+        assertThat(interruptionsAfterResponse(responsesBeforeReadAhead, new Reader(HOT, false), restart))
                 .isEqualTo(restart ? 1 : 0);
         assertThat(source.readsAhead()).isPositive();
     }
 
-    private int interruptionsBeforeSecondResponse(Reader reader, boolean restart) {
+    /** Returns the interruptions that were reported before the data of the following response. */
+    private int interruptionsAfterResponse(int number, Reader reader, boolean restart) {
         fetcher = fetcher(Integer.MAX_VALUE);
         List<FakeBatch> log = IntStream.range(0, 3_000)
                 .mapToObj(i -> FakeBatch.of(5L * i, 5, 3))
@@ -225,14 +227,14 @@ final class BrokerFetcherTest {
         reader.maxBytes = offset -> 20_000;
         reader.betweenFetches = () -> {
             counts.add(interruptions.get());
-            if (restart && counts.size() == 1) {
+            if (restart && counts.size() == number) {
                 source.restore(HOT.topicPartition(), log);
             }
         };
         reader.start();
         await(() -> reader.next.get() == 5L * log.size());
         assertThat(refreshes).as("failed fetches").hasValue(0);
-        return counts.get(1);
+        return counts.get(number);
     }
 
     @Test
