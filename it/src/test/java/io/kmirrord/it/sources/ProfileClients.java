@@ -10,6 +10,7 @@ import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.protocol.client.NettyWireClient;
 import io.kmirrord.protocol.net.NettyResources;
+import io.kmirrord.protocol.security.KafkaSecurity;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -19,6 +20,8 @@ import io.kmirrord.testkit.mirror.ProfileFiles;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,6 +37,7 @@ final class ProfileClients implements AutoCloseable {
 
     private final ProfileFiles files;
     private final SourceProfiles profiles;
+    private final Set<KafkaSecurity> logins = ConcurrentHashMap.newKeySet();
     private final NettyResources resources = NettyResources.start(2, 16 << 20);
 
     ProfileClients(Path dir) {
@@ -58,6 +62,9 @@ final class ProfileClients implements AutoCloseable {
 
     /** Makes the client that copies records. */
     WireClient wire(SourceProfile profile) {
+        if (profile.login() instanceof KafkaSecurity login) {
+            logins.add(login);
+        }
         return NettyWireClient.create(
                 WireConfig.of(profile.bootstrap(), "test", new Random(1))
                         .withSecurity(profile.login())
@@ -104,5 +111,7 @@ final class ProfileClients implements AutoCloseable {
     @Override
     public void close() {
         resources.close();
+        // A login that outlives its token server retries under a JVM-wide lock, which delays other tests' tokens.
+        logins.forEach(KafkaSecurity::close);
     }
 }
