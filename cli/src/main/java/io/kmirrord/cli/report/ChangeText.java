@@ -109,9 +109,7 @@ record ChangeText(ChangeReport report, boolean all) {
                 if (report.exitCode() == ExitCode.OK && !lacksTopics) {
                     yield layout.next();
                 }
-                String first = open.isEmpty()
-                        ? "check which applications need the topics above"
-                        : "resolve what the table lists, and repeat the command";
+                String first = firstStep(open);
                 yield report.partitions().stream()
                                 .allMatch(one -> one.arrived() != GoalStatus.YES
                                         || (lacksTopics && unavailable.contains(one.topic())))
@@ -119,6 +117,19 @@ record ChangeText(ChangeReport report, boolean all) {
                         : first + ". For the other topics, " + layout.next();
             }
         };
+    }
+
+    private static String firstStep(List<PartitionResult> open) {
+        if (open.isEmpty()) {
+            return "check which applications need the topics above";
+        }
+        return open.stream().allMatch(ChangeText::onlyWaits)
+                ? "repeat the command with a longer --timeout; no partition has reported an error"
+                : "resolve what the table lists, and repeat the command";
+    }
+
+    private static boolean onlyWaits(PartitionResult result) {
+        return result.arrived() == GoalStatus.WAITING && result.reason().isEmpty();
     }
 
     /** Lists one partition of each kind of outcome first, so that a frequent outcome does not hide a rare one. */

@@ -91,6 +91,16 @@ final class DesiredStateCommandTest {
         assertThat(run.out()).contains("Next: the daemons continue; run `mirrorctl describe west`");
     }
 
+    @ParameterizedTest
+    @CsvSource({"stop", "failover"})
+    void aTimeoutAsksForARepairOnlyIfAPartitionHasAReason(String verb) {
+        String[] command = {verb, "west", "--yes", "--timeout", "50ms"};
+        assertThat(cluster.run(command).out()).contains("Next: repeat the command with a longer --timeout");
+
+        cluster.state.seed(Samples.failedUnder("west", "users", 0, 9));
+        assertThat(cluster.run(command).out()).contains("Next: resolve what the table lists");
+    }
+
     @Test
     void aFailureOfBeforeTheDesiredStateSaysNothingAboutIt() {
         cluster.state.seed(Samples.failed("west", "users", 0, FailureCode.GAP, 1, -1));
