@@ -166,6 +166,20 @@
             </configuration>
           </execution>
           <execution>
+            <id>redirects</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/write-redirects</argument>
+                <argument>${project.build.directory}/redirects</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Debian Policy 12.1 asks for gzip -9. -n leaves out the time, so the same sources give the same bytes. -->
             <id>compress-man-pages</id>
             <phase>prepare-package</phase>
@@ -440,6 +454,18 @@
                 </data>
                 <data>
                   <type>directory</type>
+                  <src>${project.build.directory}/redirects</src>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/share/doc/kmirrord</prefix>
+                    <user>root</user>
+                    <group>root</group>
+                    <filemode>644</filemode>
+                    <dirmode>755</dirmode>
+                  </mapper>
+                </data>
+                <data>
+                  <type>directory</type>
                   <src>${project.build.directory}/manual/man</src>
                   <mapper>
                     <type>perm</type>
@@ -586,7 +612,7 @@
                 </data>
                 <data>
                   <type>file</type>
-                  <src>${project.basedir}/../docs/storage-bridge.md</src>
+                  <src>${project.basedir}/../docs/deploy/storage-bridge.md</src>
                   <dst>/usr/share/doc/kmirrord-bridge/storage-bridge.md</dst>
                   <mapper>
                     <type>perm</type>

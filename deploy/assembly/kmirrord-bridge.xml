@@ -17,7 +17,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../docs/storage-bridge.md</source>
+      <source>../docs/deploy/storage-bridge.md</source>
       <outputDirectory>docs</outputDirectory>
       <fileMode>0644</fileMode>
     </file>

@@ -86,6 +86,11 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
+      <directory>target/redirects</directory>
+      <outputDirectory>docs</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>..</directory>
       <outputDirectory/>
       <includes>

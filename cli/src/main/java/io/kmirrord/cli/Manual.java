@@ -80,7 +80,7 @@ public final class Manual {
         }
         addExamples(lines, List.of(usage.footer()));
         lines.add(".SH SEE ALSO");
-        lines.add("/usr/share/doc/kmirrord/mirrorctl.md, /usr/share/doc/kmirrord/runbooks");
+        lines.add("/usr/share/doc/kmirrord/operate/mirrorctl.md, /usr/share/doc/kmirrord/runbooks");
         return String.join("\n", lines) + "\n";
     }
 

@@ -49,6 +49,21 @@ final class PackagesIT {
             assertThat(root.resolve(file)).isRegularFile();
         }
         assertThat(root.resolve("etc/sources/example.properties.sample")).isRegularFile();
+        formerPathsLeadToPages(root.resolve("docs"));
+    }
+
+    private static void formerPathsLeadToPages(Path manual) throws IOException {
+        List<Path> redirects;
+        try (Stream<Path> files = Files.list(manual)) {
+            redirects = files.filter(file -> file.toString().endsWith(".md") && !file.endsWith("README.md"))
+                    .toList();
+        }
+        assertThat(redirects).hasSize(15);
+        for (Path redirect : redirects) {
+            String text = Files.readString(redirect);
+            assertThat(manual.resolve(text.substring(text.indexOf('(') + 1, text.indexOf(')'))))
+                    .isRegularFile();
+        }
     }
 
     @Test
@@ -62,6 +77,7 @@ final class PackagesIT {
         assertThat(root.resolve("usr/share/doc/kmirrord/runbooks/alerts.md"))
                 .as("where runbook_url of the alerts leads to")
                 .isRegularFile();
+        formerPathsLeadToPages(root.resolve("usr/share/doc/kmirrord"));
     }
 
     private static String commitLine() throws IOException {

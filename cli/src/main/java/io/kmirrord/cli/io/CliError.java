@@ -66,7 +66,7 @@ public enum CliError {
     NO_PEER(
             1018,
             "this command needs both clusters of mirror '%s' by name: %s",
-            "pass --cluster NAME and --peer NAME; docs/mirrorctl.md explains how to define them"),
+            "pass --cluster NAME and --peer NAME; docs/operate/mirrorctl.md explains how to define them"),
 
     BAD_CLIENTS(1019, "cannot move the clients of %s: %s", "correct --move-listener or --move-principal, then retry"),
     BAD_RPO(1020, "cannot enforce an RPO limit of '%s'; accepted: 0, or whole seconds from 5s to 24h", "correct --max"),
@@ -79,7 +79,7 @@ public enum CliError {
             "invalid %s %s",
             "pass --offset-gap with more offsets than any partition can lag, such as 1000000000"),
     API_BAD_REQUEST(1040, "invalid request: %s", "correct it; GET /v1/openapi.json describes every route"),
-    CANNOT_SERVE(1041, "cannot serve the admin API: %s", "see docs/admin-api.md"),
+    CANNOT_SERVE(1041, "cannot serve the admin API: %s", "see docs/operate/admin-api.md"),
 
     UNKNOWN_MIRROR(2001, "mirror '%s' does not exist%s", "run `mirrorctl list` to see the mirrors of this cluster"),
     MIRROR_EXISTS(
@@ -227,7 +227,7 @@ public enum CliError {
     NOT_AUTHORIZED(
             3001,
             "not authorized: %s",
-            "grant the permission to the principal in {--command-config}; docs/security.md lists the ACLs for operators and viewers"),
+            "grant the permission to the principal in {--command-config}; docs/deploy/security.md lists the ACLs for operators and viewers"),
     FILE_DENIED(3002, "permission denied for file %s", "change the file's permissions, or specify another file"),
     SOURCE_DENIED(
             3003,
@@ -243,7 +243,7 @@ public enum CliError {
     API_FORBIDDEN(
             3011,
             "not authorized: the request needs %s",
-            "have the permission granted with kafka-acls.sh; see docs/admin-api.md"),
+            "have the permission granted with kafka-acls.sh; see docs/operate/admin-api.md"),
     API_THROTTLED(
             3012, "too many failed authentications from %s", "correct the credentials, and retry in a few seconds"),
 

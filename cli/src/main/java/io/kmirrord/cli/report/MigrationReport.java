@@ -52,7 +52,7 @@ public record MigrationReport(String file, Mm2Migration migration) {
         migration
                 .profiles()
                 .forEach((name, text) -> lines.add("# /etc/kmirrord/sources/" + name
-                        + ".properties, on the host of every daemon; docs/sources.md\n" + text));
+                        + ".properties, on the host of every daemon; docs/deploy/sources.md\n" + text));
         return String.join("\n\n", lines);
     }
 }

@@ -150,7 +150,8 @@ final class FirstSwitchoverTest {
     void aDaemonThatNeverReportedMayLackAPermission() {
         west.brokers = Set.of(7);
         assertThat(run(ExitCode.REFUSED, "switchover west --yes --timeout 10ms"))
-                .containsSubsequence("KM2031", "node 7", "permission", "docs/security.md", "what to do", "/readyz");
+                .containsSubsequence(
+                        "KM2031", "node 7", "permission", "docs/deploy/security.md", "what to do", "/readyz");
     }
 
     @Test

@@ -193,7 +193,7 @@ final class SourceCheck {
                     name,
                     "leader epochs",
                     "the source reports none for at least one partition, and without them a diverged log cannot be detected",
-                    "use a source with the protocol of Kafka 2.1 or later, on which every partition has had a leader; see hosted-sources.md");
+                    "use a source with the protocol of Kafka 2.1 or later, on which every partition has had a leader; see docs/deploy/hosted-sources.md");
         } else if (topic.highestEpoch() > highest) {
             findings.topic(
                     name, "leader epochs", "the source reports one above the limit of " + highest, "exclude the topic");
@@ -311,6 +311,6 @@ final class SourceCheck {
                 what,
                 PartitionFailures.of(problem).detail(),
                 "if records can be fetched, make the brokers' advertised addresses reachable from this host;"
-                        + " see address.map in sources.md");
+                        + " see address.map in docs/deploy/sources.md");
     }
 }

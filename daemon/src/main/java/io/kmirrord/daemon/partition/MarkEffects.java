@@ -126,7 +126,8 @@ final class MarkEffects {
     }
 
     private Decision fallBack(MirrorPartition partition, String cause, String detail) {
-        String text = "{}: the stop writes the mark even to a state log, because {} ({}); see docs/applications.md";
+        String text =
+                "{}: the stop writes the mark even to a state log, because {} ({}); see docs/applications/applications.md";
         if (causes.shouldWarn(cause, System.nanoTime())) {
             LOG.warn(text, partition, cause, detail);
         } else {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The products of docs/applications.md, in child processes whose jars are resolved at run time. */
+/** The products of docs/applications/applications.md, in child processes whose jars are resolved at run time. */
 @NullMarked
 package io.kmirrord.it.applications;
 

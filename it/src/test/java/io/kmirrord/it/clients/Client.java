@@ -3,7 +3,7 @@ package io.kmirrord.it.clients;
 
 import java.util.Locale;
 
-/** The rows of the table in docs/clients.md. Settings that a row does not name have their default values. */
+/** The rows of the table in docs/applications/clients.md. Settings that a row does not name have their default values. */
 enum Client {
     JAVA_PRODUCER(Library.JAVA, Role.PRODUCER),
     JAVA_TRANSACTIONS(Library.JAVA, Role.TRANSACTIONS),

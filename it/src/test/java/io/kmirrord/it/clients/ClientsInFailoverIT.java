@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The failover column of the table in docs/clients.md. */
+/** The failover column of the table in docs/applications/clients.md. */
 @Tag("clients")
 final class ClientsInFailoverIT {
     private static final Set<Client> RESTARTED = EnumSet.of(

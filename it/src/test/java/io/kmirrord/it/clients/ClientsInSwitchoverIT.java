@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The switchover column of the table in docs/clients.md. */
+/** The switchover column of the table in docs/applications/clients.md. */
 @Tag("clients")
 final class ClientsInSwitchoverIT {
     /** A librdkafka consumer finds its new coordinator only after a failed commit, so an idle one would stall. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The Connect row of docs/applications.md: a worker with an exactly-once source and a sink. The tests build on each other. */
+/** The Connect row of docs/applications/applications.md: a worker with an exactly-once source and a sink. The tests build on each other. */
 @Tag("applications")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConnectIT {

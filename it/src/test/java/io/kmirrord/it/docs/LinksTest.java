@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Every relative link in the manual leads to an existing file and heading. */
 final class LinksTest {
     private static final Path ROOT = Path.of("..");
+    private static final Pattern CITED = Pattern.compile("(?:docs|doc/kmirrord)/([\\w/-]+\\.md)");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
 
     @Test
@@ -36,6 +37,21 @@ final class LinksTest {
         }
         assertThat(links).isGreaterThan(100);
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void everyPageThatASourceFileCitesExists() throws IOException {
+        List<Path> sources;
+        try (Stream<Path> files = Files.walk(ROOT)) {
+            sources = files.filter(file -> file.toString().matches(".*/src/main/java/.*\\.java"))
+                    .toList();
+        }
+        assertThat(sources).isNotEmpty();
+        for (Path source : sources) {
+            assertThat(CITED.matcher(Files.readString(source)).results().map(page -> page.group(1)))
+                    .as("pages that %s cites", source)
+                    .allMatch(page -> Files.exists(ROOT.resolve("docs").resolve(page)));
+        }
     }
 
     private static List<Path> pages() throws IOException {

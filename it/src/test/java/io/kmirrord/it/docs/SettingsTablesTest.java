@@ -83,7 +83,7 @@ final class SettingsTablesTest {
 
     @Test
     void theBridgeKnowsTheKeysOfItsTable() throws IOException {
-        Map<String, String> table = table("storage-bridge.md");
+        Map<String, String> table = table("deploy/storage-bridge.md");
         Set<String> known = new HashSet<>(ServerConfig.KEYS);
         known.addAll(OperationSettings.KEYS);
         assertThat(table.keySet()).containsExactlyInAnyOrderElementsOf(known);

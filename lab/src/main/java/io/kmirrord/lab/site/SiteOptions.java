@@ -40,7 +40,7 @@ public final class SiteOptions {
     @Option(
             names = "--secured",
             description =
-                    "Enable TLS, authentication and ACLs in both clusters, with the permissions in docs/security.md.")
+                    "Enable TLS, authentication and ACLs in both clusters, with the permissions in docs/deploy/security.md.")
     private boolean secured;
 
     /** The checked values. */

@@ -56,7 +56,7 @@ public record SourceSettings(
             reader.problem(
                     BOOTSTRAP,
                     BOOTSTRAP + " names a TLS or SASL listener, but a source that is specified by address is"
-                            + " plaintext; create a source profile with security.protocol (docs/sources.md) and specify its name");
+                            + " plaintext; create a source profile with security.protocol (docs/deploy/sources.md) and specify its name");
         }
         if (profile && reader.isSet(MirrorSetting.SOURCE_ADDRESS_MAP.key())) {
             // It would lead logins to whoever a record names.

@@ -109,7 +109,7 @@ public record HoldRequests(Invocation call, PairedCluster source) {
         RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
         if (heartbeat == null) {
             // A daemon that may not write to the state topic cannot report that either.
-            return heartbeats.problem(node) + ", which is not running or lacks a permission (docs/security.md)";
+            return heartbeats.problem(node) + ", which is not running or lacks a permission (docs/deploy/security.md)";
         }
         return heartbeat.requests().contains(DaemonRequest.SwitchoverCheck.class.getSimpleName())
                 ? heartbeats.problem(node)

@@ -122,7 +122,7 @@ final class LocalSurvey {
             throw new RefusedException(
                     RefusalCode.UPLOADED_DATA,
                     "the records to truncate in " + NameList.of(uploaded) + " are in tiered storage, which Kafka cannot"
-                            + " truncate; select the other topics, and replicate these from scratch as in docs/tiered-storage.md");
+                            + " truncate; select the other topics, and replicate these from scratch as in docs/deploy/tiered-storage.md");
         }
     }
 

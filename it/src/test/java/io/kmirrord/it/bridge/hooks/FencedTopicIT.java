@@ -78,7 +78,7 @@ final class FencedTopicIT {
                         .isInstanceOf(PolicyViolationException.class)
                         .hasMessageContaining("'told'")
                         .hasMessageContaining("mirror 'dr'")
-                        .hasMessageContaining("docs/clients.md");
+                        .hasMessageContaining("docs/applications/clients.md");
                 assertThat(Clients.send(producer, "open", 0, "x")).isNotNegative();
             }
         }

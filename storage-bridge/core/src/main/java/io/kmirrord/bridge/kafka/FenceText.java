@@ -11,12 +11,12 @@ final class FenceText {
     /** Names no command: whoever reads this writes an application, and a failover is not theirs to decide. */
     static String refusal(String topic, FenceEntry fence) {
         return "topic '" + topic + "' is read-only in this cluster: mirror '" + fence.mirror()
-                + "' replicates it from another cluster. Write to that cluster; see docs/clients.md of kmirrord";
+                + "' replicates it from another cluster. Write to that cluster; see docs/applications/clients.md of kmirrord";
     }
 
     static String moved(String topic, FenceEntry fence) {
         return "topic '" + topic + "' is read-only in this cluster until mirror '" + fence.mirror()
-                + "' is failed over; retry later. See docs/clients.md of kmirrord";
+                + "' is failed over; retry later. See docs/applications/clients.md of kmirrord";
     }
 
     static String delay(String topic, FenceEntry fence) {
@@ -27,7 +27,7 @@ final class FenceText {
     static String held(String topic, Hold hold) {
         return "topic '" + topic + "' is read-only in this cluster, because mirror '" + hold.mirror()
                 + "' is being switched over to cluster " + hold.destination()
-                + "; retry. See docs/clients.md of kmirrord";
+                + "; retry. See docs/applications/clients.md of kmirrord";
     }
 
     static String swallowed(String topic, FenceEntry fence, Phase phase) {

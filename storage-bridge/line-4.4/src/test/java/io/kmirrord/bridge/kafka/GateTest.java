@@ -109,7 +109,7 @@ final class GateTest {
                         .asInstanceOf(InstanceOfAssertFactories.throwable(PolicyViolationException.class))
                         .hasMessageContaining("'orders'")
                         .hasMessageContaining("'dr'")
-                        .hasMessageContaining("docs/clients.md")
+                        .hasMessageContaining("docs/applications/clients.md")
                         .message()
                         .doesNotContain("failover");
             }
