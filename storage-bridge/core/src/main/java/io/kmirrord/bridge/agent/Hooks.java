@@ -203,9 +203,9 @@ public final class Hooks {
     }
 
     /** Returns what the advice is to throw, or null. */
-    public static @Nullable RuntimeException beforeLogStart(Object log, Object reason) {
+    public static @Nullable RuntimeException beforeLogStart(Object log, long offset, Object reason) {
         try {
-            return target.beforeLogStart(log, reason);
+            return target.beforeLogStart(log, offset, reason);
         } catch (Throwable t) {
             failed("maybeIncrementLogStartOffset", t);
             return null;

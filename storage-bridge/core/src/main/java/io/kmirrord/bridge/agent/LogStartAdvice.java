@@ -9,8 +9,9 @@ final class LogStartAdvice {
     private LogStartAdvice() {}
 
     @Advice.OnMethodEnter(suppress = Throwable.class, skipOn = Advice.OnNonDefaultValue.class)
-    static @Nullable RuntimeException enter(@Advice.This Object log, @Advice.Argument(1) Object reason) {
-        return Hooks.beforeLogStart(log, reason);
+    static @Nullable RuntimeException enter(
+            @Advice.This Object log, @Advice.Argument(0) long offset, @Advice.Argument(1) Object reason) {
+        return Hooks.beforeLogStart(log, offset, reason);
     }
 
     @Advice.OnMethodExit

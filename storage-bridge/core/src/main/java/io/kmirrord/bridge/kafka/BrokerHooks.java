@@ -188,16 +188,18 @@ public final class BrokerHooks implements HookTarget {
 
     @Override
     public boolean skipsEpochStart(Object log) {
-        UnifiedLog unifiedLog = (UnifiedLog) log;
-        FenceEntry fence = gate.fenceOf(unifiedLog);
-        return fence != null
-                && fence.hasSourceEpochsOnly(unifiedLog.topicPartition().partition());
+        MirroredPart part = node.fences().mirrored((UnifiedLog) log);
+        return part != null && part.hasSourceEpochsOnly();
     }
 
     @Override
     public Optional<?> endOfUnknownEpoch(Object log, int epoch) {
         UnifiedLog unifiedLog = (UnifiedLog) log;
-        return gate.fenceOf(unifiedLog) == null ? Optional.empty() : EpochEnd.of(unifiedLog, epoch);
+        MirroredPart part = node.fences().mirrored(unifiedLog);
+        // The leader that opened a partition has no entry for its own epoch until it appends.
+        return part != null && (part.isFenced() || epoch <= part.leaderEpoch())
+                ? EpochEnd.of(unifiedLog, epoch)
+                : Optional.empty();
     }
 
     @Override
@@ -211,7 +213,7 @@ public final class BrokerHooks implements HookTarget {
         Option<UnifiedLog> log = partition.log();
         if (log.isDefined()) {
             node.uploads().roleChanged(log.get(), partition.isLeader());
-            if (gate.fenceOf(log.get()) != null) {
+            if (node.fences().mirrored(log.get()) != null) {
                 Uploads.correctLocalStart(log.get());
             }
             node.fences()
@@ -245,22 +247,27 @@ public final class BrokerHooks implements HookTarget {
         if (log.isEmpty()) {
             return;
         }
-        FenceEntry fence = gate.fenceOf(log.get());
-        if (fence != null && fence.isOpen(partition.partitionId())) {
-            resets.ensure(log.get(), partition.getLeaderEpoch(), fence);
+        MirroredPart part = node.fences().mirrored(log.get());
+        if (part != null && !part.isFenced()) {
+            resets.ensure(log.get(), partition.getLeaderEpoch(), part);
         }
     }
 
     private void trimIfFenced(Partition partition) {
         Option<UnifiedLog> log = partition.log();
-        FenceEntry fence = log.isEmpty() ? null : gate.fenceOf(log.get());
-        if (fence != null && fence.hasSourceEpochsOnly(partition.partitionId())) {
+        MirroredPart part = log.isEmpty() ? null : node.fences().mirrored(log.get());
+        if (part != null && part.hasSourceEpochsOnly()) {
             EpochTrim.barrier(partition, () -> true);
         }
     }
 
     @Override
-    public @Nullable RuntimeException beforeLogStart(Object log, Object reason) {
+    public @Nullable RuntimeException beforeLogStart(Object log, long offset, Object reason) {
+        MirroredPart part = node.fences().mirrored((UnifiedLog) log);
+        if (part != null && !part.isFenced()) {
+            resets.beforeLogStart((UnifiedLog) log, part, offset);
+            return null;
+        }
         return reason == LogStartOffsetIncrementReason.ClientRecordDeletion
                 ? gate.refuseDelete((UnifiedLog) log)
                 : null;
@@ -286,8 +293,10 @@ public final class BrokerHooks implements HookTarget {
         }
         TopicPartition partition = (TopicPartition) topicPartition;
         TopicImage topic = node.fences().topics().getTopic(partition.topic());
-        FenceEntry fence = topic == null ? null : node.fences().entry(topic.id());
-        return fence == null || fence.isOpen(partition.partition()) ? id : -1 - id;
+        MirroredPart part = topic == null ? null : node.fences().mirrored(topic.id(), partition.partition());
+        // Kafka assigns a fetcher only in a new leader epoch, and the stop's is the last one before the partition
+        // opens.
+        return part == null || part.isComplete() ? id : -1 - id;
     }
 
     @Override
@@ -335,7 +344,7 @@ public final class BrokerHooks implements HookTarget {
         if (!node.uploads().start(unifiedLog, (LogSegment) segment, end, uncleanableOffset(log, Long.MAX_VALUE))) {
             return new ReplicaNotAvailableException("the mirror may still truncate below offset " + end);
         }
-        if (node.fences().entry(unifiedLog.topicId().orElse(Uuid.ZERO_UUID)) != null) {
+        if (node.fences().mirrored(unifiedLog) != null) {
             Uploads.startAtFirstBatch(unifiedLog, node.line().partition());
         }
         return null;

@@ -16,10 +16,14 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.image.ConfigurationsImage;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.image.TopicsImage;
+import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,8 +127,7 @@ public final class FenceView {
         if (hold == null || hold.step() == Hold.Step.RELEASED) {
             return null;
         }
-        FenceEntry fence = entry(topicId);
-        return fence == null || fence.isOpen(partition) ? hold : null;
+        return isFenced(topicId, partition) ? null : hold;
     }
 
     /** Returns whether a hold has closed a topic, even if the reverse mirror's fence has taken over since. */
@@ -159,7 +162,8 @@ public final class FenceView {
     /** Returns the offset at which the log cleaner must stop in a partition, or {@link Response.CleanerLimits#NONE}. */
     public long cleanerLimit(Uuid topicId, int partition) {
         CleanerLimitTable limits = cleaner;
-        return limits.values().isEmpty() ? Response.CleanerLimits.NONE : limits.of(topicId, partition, entry(topicId));
+        MirroredPart part = limits.values().isEmpty() ? null : mirrored(topicId, partition);
+        return part == null ? Response.CleanerLimits.NONE : limits.of(topicId, partition, part.fence());
     }
 
     /** Returns all chunks that have a stored cleaner limit, in force or not. */
@@ -188,8 +192,35 @@ public final class FenceView {
         return producerId >= 0 && producerId >>> ID_SLOT_BITS != nextProducerId >>> ID_SLOT_BITS;
     }
 
+    /** Returns the mirrored part of a partition; null if it holds no mirrored data, so that hooks leave it to Kafka. Takes no lock. */
     @Nullable
-    FenceEntry entry(Uuid topicId) {
+    MirroredPart mirrored(Uuid topicId, int partition) {
+        FenceEntry fence = entry(topicId);
+        if (fence == null) {
+            return null;
+        }
+        // Read after the fence, and loaded before it. The replica itself can still have an earlier leader epoch.
+        TopicImage topic = topics.getTopic(topicId);
+        PartitionRegistration state = topic == null ? null : topic.partitions().get(partition);
+        return MirroredPart.of(fence, partition, state == null ? fence.stopEpoch() : state.leaderEpoch);
+    }
+
+    @Nullable
+    MirroredPart mirrored(UnifiedLog log) {
+        return !anyFence() || Topic.isInternal(log.topicPartition().topic())
+                ? null
+                : mirrored(
+                        log.topicId().orElse(Uuid.ZERO_UUID),
+                        log.topicPartition().partition());
+    }
+
+    /** Returns whether a partition's log belongs to a mirror. */
+    boolean isFenced(Uuid topicId, int partition) {
+        MirroredPart part = mirrored(topicId, partition);
+        return part != null && part.isFenced();
+    }
+
+    private @Nullable FenceEntry entry(Uuid topicId) {
         return table.entries().get(topicId);
     }
 

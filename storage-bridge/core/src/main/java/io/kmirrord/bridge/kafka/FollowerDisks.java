@@ -83,7 +83,8 @@ final class FollowerDisks {
     }
 
     private @Nullable FenceEntry fenceOf(UnifiedLog log) {
-        return node.fences().entry(log.topicId().orElse(Uuid.ZERO_UUID));
+        MirroredPart part = node.fences().mirrored(log);
+        return part == null ? null : part.fence();
     }
 
     /** A failover matters more than the floor. Without the minimum ISR it would never end. */

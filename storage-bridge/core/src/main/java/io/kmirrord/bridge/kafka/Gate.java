@@ -8,7 +8,6 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.UnsupportedForMessageFormatException;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.LogAppendInfo;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
@@ -75,12 +74,12 @@ final class Gate {
         if (limited != null) {
             return limited;
         }
-        FenceEntry fence = fenceOf(log);
-        if (fence == null) {
+        MirroredPart part = fences.mirrored(log);
+        if (part == null) {
             return null;
         }
         try {
-            return decide(log, leaderEpoch, origin, fence);
+            return decide(log, leaderEpoch, origin, part);
         } catch (Throwable t) {
             return undecided(log, t);
         }
@@ -127,12 +126,13 @@ final class Gate {
         return undecided;
     }
 
-    private @Nullable Object decide(UnifiedLog log, int leaderEpoch, AppendOrigin origin, FenceEntry fence) {
+    private @Nullable Object decide(UnifiedLog log, int leaderEpoch, AppendOrigin origin, MirroredPart part) {
         TopicPartition partition = log.topicPartition();
-        Phase phase = fence.phaseOf(partition.partition());
+        FenceEntry fence = part.fence();
+        Phase phase = part.phase();
         return switch (GateDecision.of(phase, origin)) {
             case PASS -> null;
-            case RESET_AND_PASS -> reset(log, leaderEpoch, origin, fence);
+            case RESET_AND_PASS -> reset(log, leaderEpoch, origin, part);
             case REFUSE ->
                 new PolicyViolationException(
                         refusals.refused(partition.topic(), LATE_WRITE, FenceText.refusal(partition.topic(), fence)));
@@ -159,36 +159,22 @@ final class Gate {
     /** Returns what to throw instead of deleting a client's records, or null to delete them. */
     @Nullable
     RuntimeException refuseDelete(UnifiedLog log) {
-        FenceEntry fence = fenceOf(log);
-        if (fence == null) {
+        MirroredPart part = fences.mirrored(log);
+        if (part == null || !part.isFenced()) {
             return null;
         }
         try {
             TopicPartition partition = log.topicPartition();
-            if (fence.isOpen(partition.partition())) {
-                return null;
-            }
-            String reason = FenceText.refusal(partition.topic(), fence);
+            String reason = FenceText.refusal(partition.topic(), part.fence());
             return new PolicyViolationException(refusals.refused(partition.topic(), "a DeleteRecords request", reason));
         } catch (Throwable t) {
             return undecided(log, t);
         }
     }
 
-    /** Returns the fence of the log's topic, or null if it has none. */
-    @Nullable
-    FenceEntry fenceOf(UnifiedLog log) {
-        if (!fences.anyFence()) {
-            return null;
-        }
-        Uuid topicId = log.topicId().orElse(null);
-        FenceEntry fence = topicId == null ? null : fences.entry(topicId);
-        return fence == null || Topic.isInternal(log.topicPartition().topic()) ? null : fence;
-    }
-
-    private @Nullable RuntimeException reset(UnifiedLog log, int leaderEpoch, AppendOrigin origin, FenceEntry fence) {
+    private @Nullable RuntimeException reset(UnifiedLog log, int leaderEpoch, AppendOrigin origin, MirroredPart part) {
         try {
-            resets.ensure(log, leaderEpoch, fence);
+            resets.ensure(log, leaderEpoch, part);
             return null;
         } catch (Throwable t) {
             LOG.error("{}: failed to remove the producer state of the mirrored records", log.topicPartition(), t);

@@ -170,7 +170,7 @@ public interface HookTarget {
      *
      * @param reason the LogStartOffsetIncrementReason
      */
-    default @Nullable RuntimeException beforeLogStart(Object log, Object reason) {
+    default @Nullable RuntimeException beforeLogStart(Object log, long offset, Object reason) {
         return null;
     }
 

@@ -117,8 +117,8 @@ final class ImageFollower {
     /** The fence is read anew: a pass that waited must not trim a partition that was opened in the meantime. */
     private void pass(Partition partition, Uuid topicId) {
         EpochTrim.barrier(partition, () -> {
-            FenceEntry fence = node.fences().entry(topicId);
-            return fence != null && fence.hasSourceEpochsOnly(partition.partitionId());
+            MirroredPart part = node.fences().mirrored(topicId, partition.partitionId());
+            return part != null && part.hasSourceEpochsOnly();
         });
     }
 }

@@ -22,12 +22,8 @@ record MirroredProducers(BrokerNode node) implements LongPredicate {
             return false;
         }
         for (TopicImage topic : node.fences().topics().topicsById().values()) {
-            FenceEntry fence = node.fences().entry(topic.id());
-            if (fence == null) {
-                continue;
-            }
             for (int index : topic.partitions().keySet()) {
-                if (!fence.isOpen(index)
+                if (node.fences().isFenced(topic.id(), index)
                         && hasTransactions(
                                 replicas.onlinePartition(new TopicPartition(topic.name(), index)), producerId)) {
                     return true;

@@ -4,7 +4,6 @@ package io.kmirrord.bridge.kafka;
 import io.kmirrord.bridge.kafka.HookTarget.ProduceSplit;
 import io.kmirrord.bridge.kafka.rpo.DelayedResponse;
 import io.kmirrord.bridge.wire.JournalTopics;
-import io.kmirrord.bridge.wire.Phase;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -135,12 +134,12 @@ final class ProduceHook {
         if (limited != null) {
             return refuse(Errors.NOT_ENOUGH_REPLICAS, topic, limited);
         }
-        FenceEntry fence = fences.entry(topicId);
-        if (fence == null || Topic.isInternal(topic)) {
+        MirroredPart part = fences.mirrored(topicId, partition.partition());
+        if (part == null || Topic.isInternal(topic)) {
             return null;
         }
-        Phase phase = fence.phaseOf(partition.partition());
-        return switch (GateDecision.of(phase, AppendOrigin.CLIENT)) {
+        FenceEntry fence = part.fence();
+        return switch (GateDecision.of(part.phase(), AppendOrigin.CLIENT)) {
             case REFUSE ->
                 hasMoved(records)
                         ? refuse(Errors.NOT_ENOUGH_REPLICAS, topic, FenceText.moved(topic, fence))

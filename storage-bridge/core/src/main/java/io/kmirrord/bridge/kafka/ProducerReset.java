@@ -2,8 +2,9 @@
 package io.kmirrord.bridge.kafka;
 
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
-import org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache;
+import java.util.Optional;
 import org.apache.kafka.storage.internals.log.BatchMetadata;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
@@ -22,7 +23,7 @@ import org.apache.kafka.storage.internals.log.UnifiedLog;
  * They are distinguished by time: the mark is stamped not before the newest such entry of the mirrored part
  * ({@link #newestMarkerTimestamp}), so what is not newer than the mark is of the mirrored part, or is a local producer that
  * loses nothing but the memory of its last epoch, which the verification of transactions covers. If the stop wrote
- * no mark, or it cannot be read any more, all entries without batches go.
+ * no mark, or it cannot be read any more, the time at which the replica first missed it counts instead.
  */
 public final class ProducerReset {
     private ProducerReset() {}
@@ -51,40 +52,43 @@ public final class ProducerReset {
     }
 
     /**
-     * Returns the first offset that is not mirrored: where the first epoch at or above the stop's begins, else the end.
+     * Separates mirrored producer state from local state. Where a value is not known exactly, it is too high.
      *
-     * @param stopEpoch first epoch of the block that the stop raised to; -1 for a topic that was opened without a
-     *     stop, of which nothing is to be forgotten
+     * @param offset first offset that is not mirrored
+     * @param timestamp not before any mirrored marker, in milliseconds
      */
-    static long mark(LeaderEpochFileCache epochs, int stopEpoch, long logStartOffset, long logEndOffset) {
-        if (stopEpoch < 0) {
-            return logStartOffset;
-        }
-        Map.Entry<Integer, Long> first = epochs.epochWithOffsets().ceilingEntry(stopEpoch);
-        return first == null ? logEndOffset : first.getValue();
-    }
-
-    /** Resets a log under its lock, which the caller may hold already. */
-    static Outcome run(UnifiedLog log, int stopEpoch, LogLine line) {
-        synchronized (BrokerMembers.lock(log)) {
-            long mark = mark(log.leaderEpochCache(), stopEpoch, log.logStartOffset(), log.logEndOffset());
-            if (stopEpoch < 0) {
-                return new Outcome(mark, 0, 0);
+    record Boundary(long offset, long timestamp) {
+        /** Finds it in the log of an open partition, whose lock is held. The replica must have all mirrored records. */
+        static Boundary of(UnifiedLog log, MirroredPart part, LogLine line) {
+            long end = part.endOffset(log);
+            Optional<Boundary> saved = ReplicaNote.BOUNDARY
+                    .read(log, part)
+                    .map(values -> new Boundary(values.get(0), values.get(1)))
+                    .filter(one -> one.offset() == end || (one.offset() < end && end <= log.logStartOffset()));
+            if (saved.isPresent()) {
+                return saved.get();
             }
-            return run(log.producerStateManager(), mark, line.markTimestamp(log, mark), line);
+            long marked = line.markTimestamp(log, end);
+            if (marked != Long.MAX_VALUE) {
+                return new Boundary(end, marked);
+            }
+            Boundary unmarked = new Boundary(end, Math.max(System.currentTimeMillis(), newestMarkerTimestamp(log)));
+            unmarked.save(log, part);
+            return unmarked;
+        }
+
+        void save(UnifiedLog log, MirroredPart part) {
+            ReplicaNote.BOUNDARY.write(log, part, List.of(offset, timestamp));
         }
     }
 
-    /**
-     * Cleans the state of one log; its lock is held.
-     *
-     * @param markTimestamp of the mark, {@link Long#MAX_VALUE} if it cannot be read
-     */
-    static Outcome run(ProducerStateManager manager, long mark, long markTimestamp, LogLine line) {
+    /** Cleans the state of one log; its lock is held. */
+    static Outcome run(ProducerStateManager manager, Boundary boundary, LogLine line) {
+        long mark = boundary.offset();
         Map<Long, ProducerStateEntry> producers = BrokerMembers.producers(manager);
         int before = producers.size();
         int trimmed = 0;
-        producers.values().removeIf(entry -> isMirrored(entry, mark, markTimestamp));
+        producers.values().removeIf(entry -> isMirrored(entry, mark, boundary.timestamp()));
         for (ProducerStateEntry entry : producers.values()) {
             Deque<BatchMetadata> batches = BrokerMembers.batches(entry);
             boolean anyAbove = entry.lastDataOffset() >= mark;

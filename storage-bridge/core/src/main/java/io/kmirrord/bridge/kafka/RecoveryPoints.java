@@ -2,9 +2,6 @@
 package io.kmirrord.bridge.kafka;
 
 import io.kmirrord.bridge.wire.BridgeException;
-import io.kmirrord.bridge.wire.Fence;
-import io.kmirrord.bridge.wire.Phase;
-import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import kafka.cluster.Partition;
 import kafka.server.ReplicaManager;
@@ -97,10 +94,8 @@ public final class RecoveryPoints {
     }
 
     private boolean isFenced(UnifiedLog log) {
-        Fence fence = log.topicId()
-                .map(id -> node.fences().fence(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits())))
-                .orElse(null);
-        return fence != null && fence.phaseOf(log.topicPartition().partition()) != Phase.STOPPED;
+        MirroredPart part = node.fences().mirrored(log);
+        return part != null && part.isFenced();
     }
 
     /** Kafka recovers whole segments, so this adds nothing to the next recovery, and spares the log's own truncation a checkpoint. */

@@ -42,7 +42,8 @@ final class ResetKeeper {
     }
 
     /** Resets the log unless this was done. Costs one map look-up where it was. */
-    void ensure(UnifiedLog log, int leaderEpoch, FenceEntry fence) {
+    void ensure(UnifiedLog log, int leaderEpoch, MirroredPart part) {
+        FenceEntry fence = part.fence();
         TopicPartition partition = log.topicPartition();
         Done known = done.get(partition);
         if (known != null && known.covers(log, leaderEpoch, fence)) {
@@ -53,11 +54,9 @@ final class ResetKeeper {
             if (known != null && known.covers(log, leaderEpoch, fence)) {
                 return;
             }
-            forgotten.keep(
-                    log,
-                    ProducerReset.mark(
-                            log.leaderEpochCache(), fence.stopEpoch(), log.logStartOffset(), log.logEndOffset()));
-            ProducerReset.Outcome outcome = ProducerReset.run(log, fence.stopEpoch(), line);
+            ProducerReset.Boundary boundary = ProducerReset.Boundary.of(log, part, line);
+            forgotten.keep(log, boundary.offset());
+            ProducerReset.Outcome outcome = ProducerReset.run(log.producerStateManager(), boundary, line);
             done.put(partition, new Done(new WeakReference<>(log), leaderEpoch, fence.generation(), fence.stopEpoch()));
             LOG.info(
                     "{}: forgot {} producers and cleaned {} of the mirrored part below offset {}, leader epoch {}",
@@ -66,6 +65,22 @@ final class ResetKeeper {
                     outcome.trimmed(),
                     outcome.mark(),
                     leaderEpoch);
+        }
+    }
+
+    /**
+     * Saves the boundary before a new log start offset removes it from an open replica. Kafka remembers producers whose batches are
+     * deleted, and a later reset would take all of them for mirrored ones.
+     */
+    void beforeLogStart(UnifiedLog log, MirroredPart part, long offset) {
+        if (offset <= log.logStartOffset()) {
+            return;
+        }
+        synchronized (BrokerMembers.lock(log)) {
+            long end = part.endOffset(log);
+            if (offset >= end && end < log.logEndOffset()) {
+                ProducerReset.Boundary.of(log, part, line).save(log, part);
+            }
         }
     }
 

@@ -41,8 +41,8 @@ final class Retries {
      * retries itself, or a truncation may still remove the batch.
      */
     boolean appliesTo(Uuid topicId, int partition) {
-        FenceEntry fence = fences.entry(topicId);
-        return fence == null ? fences.isSwitchedAway(topicId) : fence.isOpen(partition) || fences.isHandedOver(topicId);
+        MirroredPart part = fences.mirrored(topicId, partition);
+        return part == null ? fences.isSwitchedAway(topicId) : !part.isFenced() || fences.isHandedOver(topicId);
     }
 
     /**
@@ -57,10 +57,10 @@ final class Retries {
             return null;
         }
         Uuid topicId = log.topicId().orElse(Uuid.ZERO_UUID);
-        FenceEntry fence = fences.entry(topicId);
-        boolean open = fence == null || fence.isOpen(log.topicPartition().partition());
-        if (fence != null && open) {
-            resets.ensure(log, leaderEpoch, fence);
+        MirroredPart part = fences.mirrored(log);
+        boolean open = part == null || !part.isFenced();
+        if (part != null && open) {
+            resets.ensure(log, leaderEpoch, part);
         }
         Long remembered = fences.isSwitchedAway(topicId) ? remembered(log, id) : null;
         Long offset = remembered != null ? remembered : resets.forgotten().offsetOf(log.topicPartition(), id);

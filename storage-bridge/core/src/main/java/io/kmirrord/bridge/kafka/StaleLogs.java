@@ -2,12 +2,14 @@
 package io.kmirrord.bridge.kafka;
 
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import kafka.cluster.Partition;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.common.TopicPartition;
@@ -54,9 +56,26 @@ final class StaleLogs {
         }
         int index = partition.partitionId();
         PartitionRegistration registration = image.topics().getPartition(topicId.get(), index);
-        if (registration != null) {
-            judge(partition, registration, node.fences().replicas(topicId.get(), index));
+        MirroredPart part = node.fences().mirrored(topicId.get(), index);
+        if (registration == null || part == null) {
+            return;
         }
+        UnifiedLog log = partition.localLogOrException();
+        if (!part.isFenced() && hasFollowedSinceStop(log, part)) {
+            return;
+        }
+        judge(partition, registration, node.fences().replicas(topicId.get(), index));
+        if (!part.isFenced()
+                && log.logEndOffset() == 0
+                && IntStream.of(registration.isr).noneMatch(id -> id == node.nodeId())) {
+            ReplicaNote.JOINED.write(log, part, List.of());
+        }
+    }
+
+    /** Such a log was checked after the mirror's last truncation, so Kafka's own replication keeps it valid. */
+    private static boolean hasFollowedSinceStop(UnifiedLog log, MirroredPart part) {
+        return part.endOffset(log) < log.logEndOffset()
+                || ReplicaNote.JOINED.read(log, part).isPresent();
     }
 
     private void judge(Partition partition, PartitionRegistration registration, @Nullable KnownReplicas known) {

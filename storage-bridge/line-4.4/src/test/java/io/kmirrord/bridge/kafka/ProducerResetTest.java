@@ -4,14 +4,20 @@ package io.kmirrord.bridge.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.kafka.line44.Line44;
+import io.kmirrord.bridge.wire.Fence;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that mirrored producers are forgotten, on the broker's own log and producer state. */
 final class ProducerResetTest {
@@ -36,7 +42,60 @@ final class ProducerResetTest {
     }
 
     private ProducerReset.Outcome reset() {
-        return ProducerReset.run(real.log, STOP_EPOCH, line);
+        return ProducerReset.run(
+                real.log.producerStateManager(), ProducerReset.Boundary.of(real.log, stopped(STOP_EPOCH), line), line);
+    }
+
+    private static FenceEntry open(int stopEpoch) {
+        String text = "v1;dr;1;STOPPED;" + stopEpoch + ";";
+        return new FenceEntry(text, Fence.parse(text));
+    }
+
+    private static MirroredPart stopped(int stopEpoch) {
+        return Objects.requireNonNull(MirroredPart.of(open(stopEpoch), 0, stopEpoch));
+    }
+
+    /** Leaves mirrored producer 50 and local producer 60 without records, on a replica that has never been reset. */
+    private void deleteTheMark() throws IOException {
+        real.mirrored(SOURCE_EPOCH, 50, 0);
+        real.mark(STOP_EPOCH, LONG_AGO);
+        real.mirrored(STOP_EPOCH, 60, 0);
+        real.mirroredMarker(STOP_EPOCH, 81, (short) 5, LONG_AGO + 1);
+        real.log.updateHighWatermark(8);
+        for (long start : List.of(2L, 4L, 8L)) {
+            new ResetKeeper(line).beforeLogStart(real.log, stopped(STOP_EPOCH), start);
+            real.log.maybeIncrementLogStartOffset(start, LogStartOffsetIncrementReason.LeaderOffsetIncremented);
+        }
+    }
+
+    @Test
+    void localProducersOutliveTheDeletionOfTheMark() throws IOException {
+        deleteTheMark();
+        assertThat(reset()).isEqualTo(new ProducerReset.Outcome(3, 1, 0));
+        assertThat(real.log.producerStateManager().activeProducers()).containsOnlyKeys(60L, 81L);
+        assertThat(dir.resolve("orders-0/kmirrord-boundary")).content().isEqualTo("1048576 3 1000\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1048576 0 10", "1048576 0\n", "2097152 0 1000\n", "1048576 99 1000\n", "\0\0\0"})
+    void anUnusableNoteKeepsNoMirroredProducer(String note) throws IOException {
+        deleteTheMark();
+        Files.writeString(dir.resolve("orders-0/kmirrord-boundary"), note);
+        assertThat(reset()).isEqualTo(new ProducerReset.Outcome(8, 3, 0));
+    }
+
+    @Test
+    void withoutAMarkLaterEntriesWithoutBatchesStay() {
+        real.mirroredMarker(SOURCE_EPOCH, 80, (short) 5, LONG_AGO);
+        assertThat(reset().forgotten()).isEqualTo(1);
+        real.mirroredMarker(STOP_EPOCH, 81, (short) 5, System.currentTimeMillis() + 1);
+        assertThat(reset().forgotten()).isZero();
+    }
+
+    @Test
+    void aPartitionThatWasAddedAfterTheStopHasNoMirroredPart() {
+        assertThat(MirroredPart.of(open(STOP_EPOCH), 6, 0)).isNull();
+        assertThat(MirroredPart.of(open(2 * STOP_EPOCH), 6, 20)).isNull();
     }
 
     @Test
@@ -124,9 +183,7 @@ final class ProducerResetTest {
 
     @Test
     void withoutAStopNothingIsForgotten() {
-        real.mirrored(SOURCE_EPOCH, 50, 0);
-        assertThat(ProducerReset.run(real.log, -1, line).forgotten()).isZero();
-        assertThat(real.log.producerIdCount()).isEqualTo(1);
+        assertThat(MirroredPart.of(open(-1), 0, 5)).isNull();
     }
 
     @Test
