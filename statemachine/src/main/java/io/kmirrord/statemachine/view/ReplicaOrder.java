@@ -32,4 +32,17 @@ public record ReplicaOrder(
     public boolean explains(List<Integer> replicas) {
         return List.of(original, previous, temporary).contains(replicas);
     }
+
+    /** Returns this without the last replicas of the original order if a partition lacks them, as after the reassignment that was removing them. */
+    public ReplicaOrder within(List<Integer> replicas) {
+        List<Integer> kept = original.stream().takeWhile(replicas::contains).toList();
+        return kept.isEmpty() || kept.size() != replicas.size()
+                ? this
+                : new ReplicaOrder(
+                        topic,
+                        kept,
+                        previous.stream().filter(kept::contains).toList(),
+                        temporary.stream().filter(kept::contains).toList(),
+                        atMs);
+    }
 }

@@ -9,17 +9,14 @@ import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.Topics;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -30,20 +27,17 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.LogDirDescription;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.ElectionNotNeededException;
 
 /**
  * Implements {@link DestinationAccess} with an Admin client and a producer id drain, which the caller owns.
@@ -234,38 +228,6 @@ public record AdminDestination(Admin admin, ProducerIdDrain drain) implements De
 
     @Override
     public CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas) {
-        // A new order would replace a reassignment that an operator has under way.
-        return Answers.future(
-                        admin.listPartitionReassignments(replicas.keySet()).reassignments())
-                .thenCompose(underWay -> {
-                    Map<TopicPartition, List<Integer>> free = new HashMap<>(replicas);
-                    free.keySet().removeAll(underWay.keySet());
-                    return free.isEmpty() ? CompletableFuture.completedFuture(null) : order(free);
-                });
-    }
-
-    /** A partition whose order is refused, as its topic was just deleted, keeps no other from its election. */
-    private CompletableFuture<Void> order(Map<TopicPartition, List<Integer>> replicas) {
-        Map<TopicPartition, Optional<NewPartitionReassignment>> orders = new HashMap<>();
-        replicas.forEach((partition, order) -> orders.put(partition, Optional.of(new NewPartitionReassignment(order))));
-        Set<TopicPartition> ordered = ConcurrentHashMap.newKeySet();
-        List<CompletableFuture<?>> answers = new ArrayList<>();
-        admin.alterPartitionReassignments(orders)
-                .values()
-                .forEach((partition, answer) ->
-                        answers.add(Answers.future(answer).thenRun(() -> ordered.add(partition))));
-        CompletableFuture<Void> all = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new));
-        return all.handle((done, problem) -> Set.copyOf(ordered))
-                .thenCompose(some -> some.isEmpty() ? all : elect(some).thenCompose(elected -> all));
-    }
-
-    private CompletableFuture<Void> elect(Set<TopicPartition> partitions) {
-        return Answers.future(
-                        admin.electLeaders(ElectionType.PREFERRED, partitions).partitions())
-                .thenAccept(outcomes -> outcomes.forEach((partition, problem) -> {
-                    if (problem.isPresent() && !(problem.get() instanceof ElectionNotNeededException)) {
-                        throw new CompletionException(problem.get());
-                    }
-                }));
+        return new Reordering(admin).prefer(replicas);
     }
 }

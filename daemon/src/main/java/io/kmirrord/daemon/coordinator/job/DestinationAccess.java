@@ -58,7 +58,7 @@ public interface DestinationAccess {
 
     /**
      * Puts the replicas of partitions in another order, whose first is preferred as leader, and asks for its election. No
-     * replica is added or removed; partitions that are being reassigned are skipped.
+     * replica is added or removed, and a reassignment in progress continues.
      */
     CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas);
 

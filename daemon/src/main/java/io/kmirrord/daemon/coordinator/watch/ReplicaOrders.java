@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +62,11 @@ public final class ReplicaOrders {
                 RecordKey.ReplicaOrder key = new RecordKey.ReplicaOrder(topic.id(), name.partition());
                 List<Integer> present = topic.partitions().get(name.partition()).replicas();
                 ReplicaOrder earlier = unwritten.containsKey(key) ? unwritten.get(key) : recorded.get(key);
-                List<Integer> original = earlier != null && earlier.explains(present) ? earlier.original() : present;
+                List<Integer> original = Optional.ofNullable(earlier)
+                        .map(stored -> stored.within(present))
+                        .filter(stored -> stored.explains(present))
+                        .map(ReplicaOrder::original)
+                        .orElse(present);
                 moves.put(
                         key,
                         new ReplicaOrder(

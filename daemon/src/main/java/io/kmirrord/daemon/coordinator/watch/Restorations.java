@@ -41,7 +41,9 @@ final class Restorations {
             long nowNs) {
         Due due = new Due(new HashMap<>(), new ArrayList<>());
         Map<Observed, Long> pending = new HashMap<>();
-        recorded.forEach((key, order) -> {
+        recorded.forEach((key, stored) -> {
+            DestinationAccess.Partition partition = find(key, cluster.topics().get(stored.topic()));
+            ReplicaOrder order = partition == null ? stored : stored.within(partition.replicas());
             Observed observed = new Observed(key, order, action(key, order, cluster, live));
             long firstNs = sinceNs.getOrDefault(observed, nowNs);
             Action action = nowNs - firstNs < STABLE_NS ? Action.WAIT : observed.action();

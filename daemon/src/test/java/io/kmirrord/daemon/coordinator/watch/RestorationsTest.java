@@ -88,4 +88,12 @@ final class RestorationsTest {
         assertThatThrownBy(() -> new ReplicaOrder("a", List.of(1, 2, 4), PREVIOUS, MOVED, 0))
                 .hasMessageContaining("accepted: three orders of the same nodes");
     }
+
+    @Test
+    void aCompletedReassignmentGetsTheOrderOfItsTarget() {
+        assertThat(eventually(cluster(ID, 2, List.of(2, 1), List.of(1, 2))).restore())
+                .containsValue(List.of(1, 2));
+        assertThat(eventually(cluster(ID, 1, List.of(1, 2), List.of(1, 2)))).isEqualTo(FORGET);
+        assertThat(eventually(cluster(ID, 3, List.of(3, 1), List.of(1, 3)))).isEqualTo(FORGET);
+    }
 }
