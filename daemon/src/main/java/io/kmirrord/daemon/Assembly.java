@@ -5,13 +5,16 @@ import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.client.BridgeClients;
 import io.kmirrord.bridge.client.ClientConfig;
 import io.kmirrord.daemon.config.ConfigFile;
+import io.kmirrord.daemon.config.CredentialWatch;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.limits.LimitWatch;
 import io.kmirrord.daemon.monitoring.Monitoring;
 import io.kmirrord.daemon.monitoring.systemd.Sandbox;
 import io.kmirrord.daemon.partition.EffectObserver;
+import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.protocol.security.ClientCertificate;
+import io.kmirrord.statetopic.kafka.LiveCredentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +35,7 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
     private static final Duration BRIDGE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BRIDGE_MIN_BACKOFF = Duration.ofMillis(100);
     private static final Duration BRIDGE_MAX_BACKOFF = Duration.ofSeconds(2);
+    private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(5);
     private static final int BRIDGE_MAX_FRAME_BYTES = 32 << 20;
     /** Not bounded here: what is under way is bounded by the fetch memory, and by the bridge, which stops reading. */
     private static final long BRIDGE_IN_FLIGHT_BYTES = Long.MAX_VALUE / 2;
@@ -77,10 +81,22 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
             new Assembly(List.of(limits, bridge, network)).close();
             throw e;
         }
-        Daemon daemon =
-                new Daemon(config, network, bridge, limits.pace(), monitoring.events(), status, observer, fatal);
+        LiveCredentials credentials = new LiveCredentials(config.destination().client());
+        TaskThread reloads = reloading(
+                new CredentialWatch(file, config.destination().client(), credentials),
+                config,
+                () -> status.certificate(certificate(credentials.properties())));
+        Daemon daemon = new Daemon(
+                config.withClient(credentials.properties()),
+                network,
+                bridge,
+                limits.pace(),
+                monitoring.events(),
+                status,
+                observer,
+                fatal);
         monitoring.running(status, daemon.probes());
-        return new Assembly(List.of(monitoring::stopping, daemon, limits, monitoring, bridge, network));
+        return new Assembly(List.of(monitoring::stopping, reloads, daemon, limits, monitoring, bridge, network));
     }
 
     /** Only warnings: a daemon that cannot salvage must still replicate and fail over. */
@@ -95,7 +111,20 @@ record Assembly(List<AutoCloseable> parts) implements AutoCloseable {
         return problems;
     }
 
-    /** Read once, as Kafka's clients do: a new file counts after a restart. */
+    private static TaskThread reloading(CredentialWatch watch, DaemonConfig config, Runnable reloaded) {
+        TaskThread thread = new TaskThread("kmirrord-credentials", "destination");
+        thread.after(
+                RELOAD_INTERVAL,
+                new TaskThread.Task(
+                        "reload of the credentials", false, config.runtime().backoff(), () -> {
+                            if (watch.reload()) {
+                                reloaded.run();
+                            }
+                            return RELOAD_INTERVAL;
+                        }));
+        return thread;
+    }
+
     private static Optional<ClientCertificate> certificate(Map<String, Object> destination) {
         try {
             return ClientCertificate.of(destination);

@@ -35,7 +35,7 @@ final class DaemonStatus implements MetricsSource {
     private final long fetchLimit;
     private final FetchPace pace;
     private final NettyResources network;
-    private final Optional<ClientCertificate> certificate;
+    private volatile Optional<ClientCertificate> certificate;
     private volatile @Nullable NodeWatch watch;
     private volatile Response.@Nullable Hello hello;
     private volatile @Nullable StateTopic topic;
@@ -59,6 +59,10 @@ final class DaemonStatus implements MetricsSource {
         this.fetchLimit = fetchLimit;
         this.network = network;
         this.certificate = certificate;
+    }
+
+    void certificate(Optional<ClientCertificate> reloaded) {
+        certificate = reloaded;
     }
 
     void watching(NodeWatch present) {

@@ -41,7 +41,17 @@ public final class ConfigFile {
         return stamp().equals(stamp) ? Optional.empty() : Optional.of(read());
     }
 
+    /** Returns another reader of the same file, which notices changes independently. */
+    public ConfigFile copy() {
+        return new ConfigFile(file, environment);
+    }
+
     private String stamp() {
+        return stamp(file);
+    }
+
+    /** Returns a text that changes whenever a file is written, replaced or removed. */
+    static String stamp(Path file) {
         try {
             return String.valueOf(Files.readAttributes(file, "unix:ctime,ino"));
         } catch (IOException e) {

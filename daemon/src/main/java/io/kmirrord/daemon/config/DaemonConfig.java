@@ -37,6 +37,22 @@ public record DaemonConfig(
         return config;
     }
 
+    /** Returns this with other properties for the destination's clients. */
+    public DaemonConfig withClient(Map<String, Object> client) {
+        return new DaemonConfig(
+                new DestinationConfig(
+                        client,
+                        destination.stateTopic(),
+                        destination.progressTopic(),
+                        destination.dataDir(),
+                        destination.salvageDir()),
+                sources,
+                fetch,
+                append,
+                runtime,
+                cleanup);
+    }
+
     /**
      * Reads a properties file.
      *

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.controller;
 
 import io.kmirrord.protocol.Endpoint;
+import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.apache.kafka.common.Node;
 public final class ProducerIdDrain implements AutoCloseable {
     private static final String THREAD = "kmirrord-producer-ids";
 
-    private final AdminClientConfig config;
+    private final Map<String, Object> client;
     private final Set<DrainRun> runs = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
@@ -35,7 +36,7 @@ public final class ProducerIdDrain implements AutoCloseable {
      * @param client properties of Kafka's clients, as for an Admin client
      */
     public ProducerIdDrain(Map<String, Object> client) {
-        this.config = new AdminClientConfig(client);
+        this.client = Map.copyOf(client);
     }
 
     /**
@@ -49,7 +50,7 @@ public final class ProducerIdDrain implements AutoCloseable {
     public CompletableFuture<DrainReport> drain(Map<Integer, Endpoint> brokers, long least, Duration within) {
         List<Node> nodes = new ArrayList<>();
         brokers.forEach((id, address) -> nodes.add(new Node(id, address.host(), address.port())));
-        DrainRun run = new DrainRun(config, nodes, least, within);
+        DrainRun run = new DrainRun(new AdminClientConfig(LiveCredentials.current(client)), nodes, least, within);
         CompletableFuture<DrainReport> report = new CompletableFuture<>();
         runs.add(run);
         if (closed) {

@@ -84,7 +84,7 @@ public final class LimitWatch implements AutoCloseable {
             } else {
                 changed.map(DaemonConfig::fetch).ifPresent(fetch -> {
                     LOG.info(
-                            "read again: fetch.bytes.per.second={}, fetch.yields.to.clients={}; other settings count"
+                            "read again: fetch.bytes.per.second={}, fetch.yields.to.clients={}; other settings, except credentials, count"
                                     + " after a restart",
                             fetch.bytesPerSecond(),
                             fetch.yields());

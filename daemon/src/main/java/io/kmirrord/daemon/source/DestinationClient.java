@@ -7,6 +7,7 @@ import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.protocol.client.NettyWireClient;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.protocol.security.KafkaSecurity;
+import io.kmirrord.statetopic.kafka.LiveCredentials;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ public record DestinationClient(WireClient client, KafkaSecurity security) imple
                 .map(Endpoint::parse)
                 .toList();
         WireConfig config = WireConfig.of(bootstrap, name, new Random());
-        KafkaSecurity security = KafkaSecurity.of(resolved(properties));
+        KafkaSecurity security = KafkaSecurity.of(resolved(LiveCredentials.current(properties)));
         return new DestinationClient(NettyWireClient.create(config.withSecurity(security), network), security);
     }
 

@@ -37,7 +37,8 @@ public final class Problems {
         if (cause instanceof AuthorizationException) {
             return new StateTopicException(
                     Reason.NOT_AUTHORIZED,
-                    what + ": " + text(cause) + " " + Login.principal(config.clientProperties()) + " needs " + right,
+                    what + ": " + text(cause) + " "
+                            + Login.principal(LiveCredentials.current(config.clientProperties())) + " needs " + right,
                     cause);
         }
         if (isConnectionLimit(cause)) {
@@ -50,7 +51,8 @@ public final class Problems {
             return new StateTopicException(
                     Reason.LOGIN_REFUSED,
                     what + ": " + text(cause) + ". Check the security settings of the client, which has "
-                            + new java.util.TreeSet<>(config.clientProperties().keySet()),
+                            + new java.util.TreeSet<>(LiveCredentials.current(config.clientProperties())
+                                    .keySet()),
                     cause);
         }
         return new StateTopicException(

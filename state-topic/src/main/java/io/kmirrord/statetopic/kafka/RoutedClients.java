@@ -55,7 +55,7 @@ public final class RoutedClients {
     public static Admin admin(Map<String, Object> properties) {
         return Routes.in(properties)
                 .map(routes -> admin(new AdminClientConfig(properties), bootstrap(properties), routes))
-                .orElseGet(() -> AnswerLimit.admin(properties));
+                .orElseGet(() -> LiveCredentials.client(properties, AnswerLimit::admin, "client"));
     }
 
     /** {@link Admin#create} starts a thread that connects immediately, so the network client is built first. */
@@ -107,7 +107,8 @@ public final class RoutedClients {
      * @throws KafkaException if the properties cannot be used
      */
     public static KafkaProducer<byte[], byte[]> producer(Map<String, Object> properties) {
-        return AnswerLimit.of(new KafkaProducer<byte[], byte[]>(properties));
+        return LiveCredentials.client(
+                properties, current -> AnswerLimit.of(new KafkaProducer<byte[], byte[]>(current)), "sender", "client");
     }
 
     /**
@@ -118,7 +119,12 @@ public final class RoutedClients {
     public static KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> properties) {
         Optional<Routes> routes = Routes.in(properties);
         if (routes.isEmpty()) {
-            return AnswerLimit.of(new KafkaConsumer<byte[], byte[]>(properties));
+            return LiveCredentials.client(
+                    properties,
+                    current -> AnswerLimit.of(new KafkaConsumer<byte[], byte[]>(current)),
+                    "delegate",
+                    "client",
+                    "client");
         }
         // The constructor requires an address that resolves. It is replaced before the first connection.
         Map<String, Object> resolvable = new HashMap<>(properties);

@@ -11,6 +11,7 @@ import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.kafka.ClientSettings;
+import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
@@ -34,7 +35,7 @@ public final class QueuedWriter implements StateWriter {
     private final StateCodec codec = new StateCodec();
     private final String name;
     private final String topicName;
-    private final String principal;
+    private final Map<String, Object> client;
     private final Supplier<Health> health;
     private final Delivery delivery;
     private final WriteQueue queue;
@@ -45,7 +46,7 @@ public final class QueuedWriter implements StateWriter {
     private QueuedWriter(String name, StateTopicConfig config, Supplier<Health> health, Delivery delivery) {
         this.name = name;
         this.topicName = config.stateTopic();
-        this.principal = Login.principal(config.clientProperties());
+        this.client = config.clientProperties();
         this.health = health;
         this.delivery = delivery;
         this.queue = new WriteQueue(delivery.maxWrites());
@@ -100,7 +101,7 @@ public final class QueuedWriter implements StateWriter {
 
     @Override
     public String principal() {
-        return principal;
+        return Login.principal(LiveCredentials.current(client));
     }
 
     @Override

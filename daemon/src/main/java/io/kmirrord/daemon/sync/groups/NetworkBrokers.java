@@ -3,6 +3,7 @@ package io.kmirrord.daemon.sync.groups;
 
 import io.kmirrord.protocol.net.Call;
 import io.kmirrord.statetopic.kafka.AnswerLimit;
+import io.kmirrord.statetopic.kafka.LiveCredentials;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,22 +46,24 @@ public final class NetworkBrokers implements Brokers {
     /** @param known the live brokers; not empty */
     public NetworkBrokers(Map<String, Object> settings, String clientId, Collection<Node> known) {
         this.known = List.copyOf(known);
-        client = AnswerLimit.of(ClientUtils.createNetworkClient(
-                new AdminClientConfig(settings),
-                List.of(),
-                clientId,
-                metrics,
-                "kmirrord-groups",
-                new LogContext("[" + clientId + "] "),
-                new ApiVersions(),
-                Time.SYSTEM,
-                IN_FLIGHT,
-                REQUEST_TIMEOUT_MS,
-                null,
-                new ManualMetadataUpdater(List.of()),
-                new DefaultHostResolver(),
-                null,
-                null));
+        client = LiveCredentials.client(
+                settings,
+                current -> AnswerLimit.of(ClientUtils.createNetworkClient(
+                        new AdminClientConfig(current),
+                        List.of(),
+                        clientId,
+                        metrics,
+                        "kmirrord-groups",
+                        new LogContext("[" + clientId + "] "),
+                        new ApiVersions(),
+                        Time.SYSTEM,
+                        IN_FLIGHT,
+                        REQUEST_TIMEOUT_MS,
+                        null,
+                        new ManualMetadataUpdater(List.of()),
+                        new DefaultHostResolver(),
+                        null,
+                        null)));
     }
 
     @Override
