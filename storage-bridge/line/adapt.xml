@@ -35,13 +35,11 @@
     <change from="Supplier&lt;ControllerInformation>" to="ControllerNodeProvider"/>
     <change from="RaftControllerNodeProvider.create(" to="RaftControllerNodeProvider.apply("/>
     <change from="active.get()" to="active.getControllerInfo()"/>
-    <change from="shared.raftManager().client().voterNode(voter, active.listenerName())"
-            to="scala.Option.apply(shared.raftManager().client().voterNode(voter, active.listenerName()).orElse(null))"/>
   </target>
 
   <target name="line-41" depends="line-42">
-    <change from="scala.Option.apply(shared.raftManager().client().voterNode(voter, active.listenerName()).orElse(null))"
-            to="shared.raftManager().voterNode(voter, active.listenerName())"/>
+    <change from="shared.raftManager().client().voterNode(voter, active.listenerName())"
+            to="scala.jdk.javaapi.OptionConverters.toJava(shared.raftManager().voterNode(voter, active.listenerName()))"/>
     <!-- Classes with public fields instead of records. -->
     <change from=".lastOffset()" to=".lastOffset"/>
     <change from="entry.epoch(), entry.startOffset()" to="entry.epoch, entry.startOffset"/>

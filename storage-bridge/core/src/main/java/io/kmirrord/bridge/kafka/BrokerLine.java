@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.bridge.kafka;
 
+import java.util.Optional;
 import java.util.Set;
 import kafka.server.BlockingSend;
 import kafka.server.KafkaConfig;
 import kafka.server.SharedServer;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.server.common.NodeToControllerChannelManager;
 
 /**
@@ -31,13 +33,18 @@ public interface BrokerLine {
     Set<String> metadataVersions();
 
     /**
-     * Returns a new channel to a controller, not started, with a connection and a thread of its own.
+     * Returns a new channel to the active controller, not started, with a connection and a thread of its own.
      *
      * @param shared of a node that has started
-     * @param voter node id, or -1 for whichever controller is active
      * @param retryMs after which a request that was not answered is given up
      */
-    NodeToControllerChannelManager controllerChannel(SharedServer shared, int voter, long retryMs);
+    NodeToControllerChannelManager controllerChannel(SharedServer shared, long retryMs);
+
+    /** Returns a new selector with the credentials of that channel. It follows dynamic changes of the keystore, and is never released. */
+    Selector controllerSelector(SharedServer shared, int maxResponseBytes);
+
+    /** Returns the address of a voter on the listener of that channel; empty if this node does not know the voter. */
+    Optional<Node> voter(SharedServer shared, int voter);
 
     /** Returns a new connection to another broker, with the credentials of a replica fetcher. It connects with its first request. */
     BlockingSend brokerChannel(KafkaConfig config, SharedServer shared, Node broker);

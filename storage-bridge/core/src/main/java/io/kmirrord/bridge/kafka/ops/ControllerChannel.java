@@ -24,13 +24,11 @@ import org.apache.kafka.server.common.NodeToControllerChannelManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends calls to the bridge of a controller, over a connection of the kind that every broker keeps to the active one. Kafka has
+ * Sends calls to the bridge of the active controller, over a connection of the kind that every broker keeps to it. Kafka has
  * one request under way on it; calls that come meanwhile travel together in the next. A call that nobody answers, as during an
  * election, is sent again until its time is up, so it may be carried out more than once. Thread-safe.
  */
 final class ControllerChannel {
-    /** -1: whichever controller is active. */
-    static final int ACTIVE = -1;
 
     /** An election takes 2 to 4 s, and a controller that hangs is noticed only by this. */
     private static final long ATTEMPT_MS = 5_000;
@@ -40,7 +38,6 @@ final class ControllerChannel {
     private static final int MOST_BYTES = 16_384;
 
     private final BrokerNode node;
-    private final int voter;
     private final long patienceNs;
     private final LinkedBlockingQueue<Call> waiting = new LinkedBlockingQueue<>();
     private final ExecutorService exchanges;
@@ -60,12 +57,10 @@ final class ControllerChannel {
     /**
      * Makes a channel; it connects with the first call.
      *
-     * @param voter node id of the controller, or {@link #ACTIVE}
      * @param patience after which a call that was not answered is not sent again
      */
-    ControllerChannel(BrokerNode node, int voter, Duration patience) {
+    ControllerChannel(BrokerNode node, Duration patience) {
         this.node = node;
-        this.voter = voter;
         this.patienceNs = patience.toNanos();
         this.exchanges = ControllerThreads.pool("channel", 1);
     }
@@ -142,7 +137,7 @@ final class ControllerChannel {
             if (shared.loader() == null) {
                 throw new BridgeException(ErrorCode.TIMEOUT, "this node is still starting; retry");
             }
-            present = node.line().controllerChannel(shared, voter, ATTEMPT_MS);
+            present = node.line().controllerChannel(shared, ATTEMPT_MS);
             present.start();
             channel = present;
         }

@@ -59,7 +59,7 @@ final class ControllerFrames {
         return answers;
     }
 
-    private static Response answer(byte[] frame) {
+    static Response answer(byte[] frame) {
         try {
             ByteBuffer in = ByteBuffer.wrap(frame);
             return Frames.decodeResponse(FrameHeader.read(in, Integer.MAX_VALUE), in);

@@ -5,6 +5,8 @@ import io.kmirrord.bridge.kafka.BrokerLine;
 import io.kmirrord.bridge.kafka.ClientLine;
 import io.kmirrord.bridge.kafka.LogLine;
 import io.kmirrord.bridge.kafka.PartitionLine;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import kafka.server.BlockingSend;
@@ -12,6 +14,12 @@ import kafka.server.BrokerBlockingSender;
 import kafka.server.KafkaConfig;
 import kafka.server.SharedServer;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Reconfigurable;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.network.ChannelBuilders;
+import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.server.ControllerInformation;
 import org.apache.kafka.server.NodeToControllerChannelManagerImpl;
@@ -48,25 +56,50 @@ public final class LineNN implements BrokerLine {
     }
 
     @Override
-    public NodeToControllerChannelManager controllerChannel(SharedServer shared, int voter, long retryMs) {
+    public NodeToControllerChannelManager controllerChannel(SharedServer shared, long retryMs) {
         KafkaConfig config = shared.brokerConfig();
         Supplier<ControllerInformation> active = RaftControllerNodeProvider.create(shared.raftManager(), config);
         return new NodeToControllerChannelManagerImpl(
-                voter < 0 ? active : () -> of(shared, voter, active.get()),
-                shared.time(),
-                shared.metrics(),
-                config,
-                voter < 0 ? "kmirrord" : "kmirrord-" + voter,
-                "node-" + config.nodeId() + "-",
-                retryMs);
+                active, shared.time(), shared.metrics(), config, "kmirrord", "node-" + config.nodeId() + "-", retryMs);
     }
 
-    private static ControllerInformation of(SharedServer shared, int voter, ControllerInformation active) {
-        return new ControllerInformation(
-                shared.raftManager().client().voterNode(voter, active.listenerName()),
-                active.listenerName(),
+    private static ControllerInformation activeController(SharedServer shared) {
+        Supplier<ControllerInformation> active =
+                RaftControllerNodeProvider.create(shared.raftManager(), shared.brokerConfig());
+        return active.get();
+    }
+
+    @Override
+    public Selector controllerSelector(SharedServer shared, int maxResponseBytes) {
+        ControllerInformation active = activeController(shared);
+        LogContext log = new LogContext("[kmirrord-bridge to a controller] ");
+        ChannelBuilder channels = ChannelBuilders.clientChannelBuilder(
                 active.securityProtocol(),
-                active.saslMechanism());
+                JaasContext.Type.SERVER,
+                shared.brokerConfig(),
+                active.listenerName(),
+                active.saslMechanism(),
+                shared.time(),
+                log);
+        if (channels instanceof Reconfigurable reconfigurable) {
+            shared.brokerConfig().addReconfigurable(reconfigurable);
+        }
+        return new Selector(
+                maxResponseBytes,
+                Selector.NO_IDLE_TIMEOUT_MS,
+                new Metrics(),
+                shared.time(),
+                "kmirrord",
+                Map.of(),
+                false,
+                channels,
+                log);
+    }
+
+    @Override
+    public Optional<Node> voter(SharedServer shared, int voter) {
+        ControllerInformation active = activeController(shared);
+        return shared.raftManager().client().voterNode(voter, active.listenerName());
     }
 
     @Override
