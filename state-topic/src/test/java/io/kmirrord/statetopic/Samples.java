@@ -14,7 +14,7 @@ final class Samples {
     static StateRecord beat(int nodeId, long beat) {
         return new StateRecord(
                 new RecordKey.Heartbeat(nodeId),
-                new RecordValue.Heartbeat(beat, "host-" + nodeId, "0.1.0", true, beat));
+                new RecordValue.Heartbeat(beat, "host-" + nodeId, "0.1.0", true, beat, ""));
     }
 
     static StateRecord mirror(String name, int revision) {

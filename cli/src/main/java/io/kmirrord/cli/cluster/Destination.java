@@ -3,8 +3,8 @@ package io.kmirrord.cli.cluster;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;

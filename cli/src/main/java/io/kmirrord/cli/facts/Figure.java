@@ -2,8 +2,8 @@
 package io.kmirrord.cli.facts;
 
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.assessment.Quantity;
+import io.kmirrord.statemachine.settings.Plural;
 import org.jspecify.annotations.Nullable;
 
 /**

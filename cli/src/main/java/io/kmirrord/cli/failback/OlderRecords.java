@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

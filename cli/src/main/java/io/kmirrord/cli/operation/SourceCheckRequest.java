@@ -3,9 +3,9 @@ package io.kmirrord.cli.operation;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.CheckPlan;
 import io.kmirrord.cli.report.CheckReport;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;

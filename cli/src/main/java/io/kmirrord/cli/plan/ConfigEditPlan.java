@@ -3,10 +3,10 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Spelling;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.Skipped;

@@ -3,13 +3,13 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.DesiredState;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;

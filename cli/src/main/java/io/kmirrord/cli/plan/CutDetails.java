@@ -2,11 +2,11 @@
 package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

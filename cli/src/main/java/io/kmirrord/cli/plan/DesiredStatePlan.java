@@ -3,7 +3,6 @@ package io.kmirrord.cli.plan;
 
 import io.kmirrord.cli.facts.MirrorSnapshot;
 import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.rpo.RpoEffects;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
@@ -11,6 +10,7 @@ import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.plan;
 
+import io.kmirrord.statemachine.settings.NameList;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Formats lists for messages. Pure. */
 public final class Texts {
@@ -24,17 +24,14 @@ public final class Texts {
                 return Matcher.quoteReplacement(list.group());
             }
             List<String> names = List.of(list.group(1).split(", ?", -1));
-            int more = names.size() - SHOWN + (list.group(2) == null ? 0 : Integer.parseInt(list.group(2)));
-            return String.join(", ", names.subList(0, SHOWN)) + " and " + more + " more";
+            return new NameList(names, list.group(2) == null ? 0 : Integer.parseInt(list.group(2)))
+                    .limit(SHOWN)
+                    .text();
         });
     }
 
     /** Returns the first ten in order and how many more there are; "none" for none. */
     public static String some(Collection<String> names) {
-        if (names.isEmpty()) {
-            return "none";
-        }
-        var shown = names.stream().sorted().limit(SHOWN).collect(Collectors.joining(", "));
-        return names.size() > SHOWN ? shown + " and " + (names.size() - SHOWN) + " more" : shown;
+        return names.isEmpty() ? "none" : NameList.sorted(names, SHOWN).text();
     }
 }

@@ -3,8 +3,8 @@ package io.kmirrord.cli.report;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.SourceProbe;
 import io.kmirrord.statemachine.view.SourceProblem;

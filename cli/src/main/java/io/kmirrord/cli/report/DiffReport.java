@@ -2,12 +2,12 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.statemachine.diff.DiffAnswer;
 import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

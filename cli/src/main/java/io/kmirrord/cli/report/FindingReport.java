@@ -3,7 +3,6 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.facts.Observation;
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.Evidence;
@@ -14,6 +13,7 @@ import io.kmirrord.statemachine.assessment.MirrorReports;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.RecoverySearch;
 import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Patterns;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.cli.report.Explanation.Finding;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.Sizes;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

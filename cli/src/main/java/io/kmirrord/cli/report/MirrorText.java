@@ -3,7 +3,6 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.facts.Figure;
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.plan.Texts;
 import io.kmirrord.statemachine.assessment.Cause;
@@ -14,6 +13,7 @@ import io.kmirrord.statemachine.assessment.MoveRule;
 import io.kmirrord.statemachine.assessment.MoveTable;
 import io.kmirrord.statemachine.assessment.PartitionEvidence;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Comparator;

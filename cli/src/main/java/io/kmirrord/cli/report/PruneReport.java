@@ -2,8 +2,8 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
 import java.util.stream.Collectors;
 

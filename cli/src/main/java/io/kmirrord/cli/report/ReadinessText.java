@@ -5,6 +5,7 @@ import io.kmirrord.cli.report.ReadinessReport.Item;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ record ReadinessText(String mirror, ReadinessReport report, boolean all) {
 
     private String names(List<String> names, int count) {
         List<String> shown = all ? names : names.stream().limit(NAMES).toList();
-        return String.join(", ", shown) + (count > shown.size() ? " and " + (count - shown.size()) + " more" : "");
+        return new NameList(shown, count - shown.size()).text();
     }
 
     private static String words(List<Item> items) {

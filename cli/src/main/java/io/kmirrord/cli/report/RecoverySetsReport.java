@@ -3,8 +3,8 @@ package io.kmirrord.cli.report;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecoverySets;
 import java.util.List;
 import java.util.stream.Stream;

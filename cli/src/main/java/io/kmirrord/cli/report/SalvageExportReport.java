@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.io.Plural;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
 
 /**

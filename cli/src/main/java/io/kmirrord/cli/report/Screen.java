@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.report;
 
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.assessment.Consequence;
+import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -231,8 +232,7 @@ final class Screen {
                 counted(rows),
                 text
                         + (!text.equals(first.meaning()) ? ", in each of " : ": ")
-                        + String.join(", ", shown)
-                        + (count > shown.size() ? " and " + (count - shown.size()) + " more" : "")
+                        + new NameList(shown, (int) Math.min(count - shown.size(), Integer.MAX_VALUE)).text()
                         + codes);
     }
 

@@ -2,13 +2,13 @@
 package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.statemachine.assessment.Cause;
 import io.kmirrord.statemachine.assessment.Consequence;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.Health;
 import io.kmirrord.statemachine.assessment.MoveRule;
 import io.kmirrord.statemachine.assessment.MoveTable;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.kmirrord.cli.report;
 
 import io.kmirrord.cli.io.Durations;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
 import io.kmirrord.cli.progress.VerifiedPartition;
 import io.kmirrord.statemachine.diff.Side;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -7,6 +7,7 @@ import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -191,7 +192,6 @@ public final class RpoEffects {
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(names.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-                        + (names.size() > MOST_NAMED ? " and " + (names.size() - MOST_NAMED) + " more" : ""));
+                : Optional.of(NameList.first(names, MOST_NAMED).text());
     }
 }

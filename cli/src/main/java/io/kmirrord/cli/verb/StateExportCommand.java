@@ -3,8 +3,8 @@ package io.kmirrord.cli.verb;
 
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.report.StateReport;
+import io.kmirrord.statemachine.settings.Plural;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ final class RoundTripTest {
         void desire(String mirror, String topic, Desired desired) {
             view.apply(new StateRecord(
                     new RecordKey.MirrorTopic(mirror, prefix + topic, ++now, 0, "op"),
-                    new RecordValue.MirrorTopic(Samples.id(topic), desired, false, false, now)));
+                    StateValues.topic(Samples.id(topic), desired, false, false, now)));
         }
     }
 

@@ -24,6 +24,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
@@ -60,7 +61,7 @@ public final class Samples {
     public static StateRecord desired(String mirror, String topic, Desired desired) {
         return new StateRecord(
                 new RecordKey.MirrorTopic(mirror, topic, GENERATION, 0, "op-0"),
-                new RecordValue.MirrorTopic(id(topic), desired, false, false, GENERATION));
+                StateValues.topic(id(topic), desired, false, false, GENERATION));
     }
 
     public static StateRecord state(String mirror, String topic, int partition, StateName state, int step) {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.statemachine.view.Editions;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ final class OlderDaemonsTest {
     private void heartbeat(int node, long beat, String... requests) {
         view.apply(new StateRecord(
                 new RecordKey.Heartbeat(node),
-                new RecordValue.Heartbeat(beat, "host", "1", true, beat, "", null, List.of(requests))));
+                StateValues.heartbeat(beat, "host", "1", true, beat, "", null, List.of(requests))));
     }
 
     @Test

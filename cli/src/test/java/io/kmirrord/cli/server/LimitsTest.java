@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RpoLimit;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -213,7 +214,7 @@ final class LimitsTest extends ApiFixture {
         IntStream.rangeClosed(1, 21)
                 .forEach(revision -> cluster.state.seed(new StateRecord(
                         new RecordKey.MirrorTopic("west", "orders", Samples.GENERATION, revision, "old"),
-                        new RecordValue.MirrorTopic(Samples.id("orders"), Desired.STOPPED, false, false, nowMs))));
+                        StateValues.topic(Samples.id("orders"), Desired.STOPPED, false, false, nowMs))));
         cluster.state.seed(Samples.failedUnder("west", "orders", 21, 9));
         String failover = "POST mirrors/west/failover {'yes':true,'timeout':'1ms',";
 

@@ -8,8 +8,8 @@ import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,8 @@ final class AddressCheckTest {
     private void daemon(int node, long ageMs, String... allowed) {
         cluster.state.seed(new StateRecord(
                 new RecordKey.Heartbeat(node),
-                new RecordValue.Heartbeat(2, "host", "0.2.0", true, FakeCluster.NOW_MS - ageMs, "", List.of(allowed))));
+                StateValues.heartbeat(
+                        2, "host", "0.2.0", true, FakeCluster.NOW_MS - ageMs, "", List.of(allowed), List.of())));
     }
 
     private void rejected(String... arguments) {

@@ -39,6 +39,7 @@ import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,8 @@ final class ConsistentFailoverTest {
         List<StateRecord> records = new ArrayList<>();
         records.add(new StateRecord(
                 new RecordKey.MirrorTopic("west", topic, Samples.GENERATION, 1, "coordinator"),
-                new RecordValue.MirrorTopic(Samples.id(topic), Desired.STOPPED, false, false, 1).withRewind(rewind)));
+                StateValues.topic(Samples.id(topic), Desired.STOPPED, false, false, 1)
+                        .withRewind(rewind)));
         for (int partition = 0; partition < (topic.equals("orders") ? 2 : 1); partition++) {
             records.add(Samples.state("west", topic, partition, state, 10));
         }
@@ -111,8 +113,7 @@ final class ConsistentFailoverTest {
     private void heartbeat(long beat, long ageMs, List<String> requests) {
         cluster.state.seed(new StateRecord(
                 new RecordKey.Heartbeat(1),
-                new RecordValue.Heartbeat(
-                        beat, "host-1", "0.2.0", true, FakeCluster.NOW_MS - ageMs, "", null, requests)));
+                StateValues.heartbeat(beat, "host-1", "0.2.0", true, FakeCluster.NOW_MS - ageMs, "", null, requests)));
     }
 
     private void seed(List<StateRecord> records) {

@@ -22,6 +22,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.junit.Golden;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,8 +44,7 @@ final class DesiredStateCommandTest {
         assertThat(cluster.state.written().get(1))
                 .isEqualTo(new StateRecord(
                         new RecordKey.MirrorTopic("west", "orders", Samples.GENERATION, 1, "op-1"),
-                        new RecordValue.MirrorTopic(
-                                Samples.id("orders"), Desired.STOPPED, false, false, FakeCluster.NOW_MS)));
+                        StateValues.topic(Samples.id("orders"), Desired.STOPPED, false, false, FakeCluster.NOW_MS)));
         assertThat(values(cluster, RecordValue.Operation.class).get(0).topics()).containsExactly("orders", "users");
         assertThat(values(cluster, RecordValue.Outcome.class)).singleElement().matches(RecordValue.Outcome::done);
     }
@@ -159,7 +159,7 @@ final class DesiredStateCommandTest {
         cluster.state.react(record -> record.key() instanceof RecordKey.MirrorTopic
                 ? List.of(new StateRecord(
                         new RecordKey.MirrorTopic("west", "users", Samples.GENERATION, 1, "zz"),
-                        new RecordValue.MirrorTopic(Samples.id("users"), Desired.STOPPED, false, false, 1)))
+                        StateValues.topic(Samples.id("users"), Desired.STOPPED, false, false, 1)))
                 : List.of());
         var run = cluster.run("pause", "west", "--topics", "users");
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
@@ -184,8 +184,7 @@ final class DesiredStateCommandTest {
         var desired = Samples.desired("west", "users", Desired.MIRRORING);
         cluster.state.seed(
                 new StateRecord(
-                        desired.key(),
-                        new RecordValue.MirrorTopic(Samples.id("users"), Desired.MIRRORING, true, false, 1)),
+                        desired.key(), StateValues.topic(Samples.id("users"), Desired.MIRRORING, true, false, 1)),
                 Samples.failed("west", "users", 0, FailureCode.LONG_PAUSE, 1, -1));
         cluster.run("recover", "west", "--no-wait");
         assertThat(values(cluster, RecordValue.MirrorTopic.class))
@@ -227,7 +226,7 @@ final class DesiredStateCommandTest {
     void stoppedTopicsStaySo() {
         cluster.state.seed(new StateRecord(
                 new RecordKey.MirrorTopic("west", "users", Samples.GENERATION, 1, "op-0"),
-                new RecordValue.MirrorTopic(Samples.id("users"), Desired.STOPPED, false, false, 1)));
+                StateValues.topic(Samples.id("users"), Desired.STOPPED, false, false, 1)));
         refused(
                 cluster,
                 cluster.run("resume", "west", "--topics", "users"),

@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,7 @@ final class DrillTest {
     private static List<StateRecord> started(String topic, long generation) {
         List<StateRecord> records = new ArrayList<>(List.of(new StateRecord(
                 new RecordKey.MirrorTopic("west", topic, generation, 0, "daemon"),
-                new RecordValue.MirrorTopic(Samples.id(topic), Desired.MIRRORING, false, false, 1))));
+                StateValues.topic(Samples.id(topic), Desired.MIRRORING, false, false, 1))));
         for (int partition = 0; partition < (topic.equals("orders") ? 2 : 1); partition++) {
             records.add(Samples.record(
                     "west", topic, partition, Samples.recorded(StateName.MIRRORING, generation, 1, null, 0, -1)));

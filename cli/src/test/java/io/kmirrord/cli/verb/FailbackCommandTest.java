@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -273,7 +274,7 @@ final class FailbackCommandTest extends FailedOverClusters {
         stopped(east, "west", drilled.topic(), 5, STOP_EPOCH);
         east.state.seed(new StateRecord(
                 new RecordKey.MirrorTopic("west", drilled.topic(), Samples.GENERATION, 1, "op-drill"),
-                new RecordValue.MirrorTopic(Samples.id(drilled.topic()), Desired.STOPPED, false, false, 7)));
+                StateValues.topic(Samples.id(drilled.topic()), Desired.STOPPED, false, false, 7)));
         east.ends.put(drilled, 101L);
         west.topics.put(drilled.topic(), Samples.facts(drilled.topic(), 1));
         west.offsets.put(drilled, new LogOffsets(0, 900, 100));
@@ -367,7 +368,7 @@ final class FailbackCommandTest extends FailedOverClusters {
         define(west, "east", "east-id", Map.of());
         west.state.seed(new StateRecord(
                 new RecordKey.MirrorTopic("east", "orders", Samples.GENERATION, 0, "op-0"),
-                new RecordValue.MirrorTopic(Samples.id("deleted"), Desired.STOPPED, false, false, Samples.GENERATION)));
+                StateValues.topic(Samples.id("deleted"), Desired.STOPPED, false, false, Samples.GENERATION)));
 
         assertThat(run(ExitCode.OK, "--cluster east plan failback west").out()).contains("active cluster: east");
     }

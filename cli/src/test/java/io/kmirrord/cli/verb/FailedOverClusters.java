@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ abstract class FailedOverClusters {
         return List.of(
                 new StateRecord(
                         new RecordKey.MirrorTopic(key.mirror(), "orders", start.generation(), 0, key.requestId()),
-                        new RecordValue.MirrorTopic(Samples.id("orders"), Desired.MIRRORING, false, false, 1)),
+                        StateValues.topic(Samples.id("orders"), Desired.MIRRORING, false, false, 1)),
                 Samples.record(
                         key.mirror(),
                         "orders",

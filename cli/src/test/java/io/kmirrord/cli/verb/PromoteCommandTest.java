@@ -22,6 +22,7 @@ import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -188,7 +189,7 @@ final class PromoteCommandTest {
         answer(LEVEL, outcome(false, "topic 'late' is still mirrored", Map.of()));
         cluster.state.seed(new StateRecord(
                 new RecordKey.MirrorTopic("west", "late", Samples.GENERATION + 1, 0, "discovery"),
-                new RecordValue.MirrorTopic(Samples.id("late"), Desired.MIRRORING, false, false, 0)));
+                StateValues.topic(Samples.id("late"), Desired.MIRRORING, false, false, 0)));
         Run run = cluster.run("promote", "west");
         assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
         assertThat(run.out())

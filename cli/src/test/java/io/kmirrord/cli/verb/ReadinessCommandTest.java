@@ -9,7 +9,6 @@ import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.report.ReadinessReport;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
@@ -18,6 +17,7 @@ import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.ReadinessCodec;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.view.Coordinated;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -29,6 +29,7 @@ import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.junit.Golden;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -210,7 +211,7 @@ final class ReadinessCommandTest {
                 .contains("would stop replicating: 2");
         cluster.state.seed(new StateRecord(
                 new RecordKey.Heartbeat(2),
-                new RecordValue.Heartbeat(
+                StateValues.heartbeat(
                         2,
                         "h",
                         "0.4.0",
@@ -247,7 +248,7 @@ final class ReadinessCommandTest {
     @Test
     void anOlderOrAbsentCoordinatorIsNamed() {
         cluster.state.seed(new StateRecord(
-                new RecordKey.Heartbeat(1), new RecordValue.Heartbeat(3, "h", "0.4.0", true, FakeCluster.NOW_MS)));
+                new RecordKey.Heartbeat(1), new RecordValue.Heartbeat(3, "h", "0.4.0", true, FakeCluster.NOW_MS, "")));
         assertThat(cluster.run("check", "west").out()).contains(Risk.OLDER_COORDINATOR.text());
         cluster.state.seed(new StateRecord(new RecordKey.Heartbeat(1), null));
         assertThat(cluster.run("check", "west").out()).contains(Risk.NO_COORDINATOR.text());

@@ -15,7 +15,6 @@ import io.kmirrord.cli.io.Json;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.RecordValue.Outcome;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryPoint;
@@ -24,6 +23,7 @@ import io.kmirrord.statemachine.view.RecoverySets;
 import io.kmirrord.statemachine.view.RecoverySets.Status;
 import io.kmirrord.statemachine.view.RecoverySets.TopicSet;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -139,7 +139,7 @@ final class RecoverySetsTest {
                 .isEqualTo(ExitCode.USAGE);
         cluster.state.seed(new StateRecord(
                 new RecordKey.Heartbeat(1),
-                new RecordValue.Heartbeat(
+                StateValues.heartbeat(
                         3, "host-1", "0.2.0", true, FakeCluster.NOW_MS, "", null, List.of("ConsistentFailover"))));
         refused(
                 cluster,

@@ -28,6 +28,7 @@ import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.TopicPatterns;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -311,7 +312,7 @@ final class Scene {
     }
 
     private static List<StateRecord> changed(FakeCluster cluster, RecordKey.MirrorTopic key, Desired desired) {
-        RecordValue.MirrorTopic topic = new RecordValue.MirrorTopic(Samples.id(key.topic()), desired, false, false, 1);
+        RecordValue.MirrorTopic topic = StateValues.topic(Samples.id(key.topic()), desired, false, false, 1);
         return Stream.concat(
                         Stream.of(new StateRecord(
                                 key,

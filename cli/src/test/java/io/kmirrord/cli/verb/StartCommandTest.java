@@ -21,6 +21,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class StartCommandTest {
             var answers = new ArrayList<StateRecord>();
             answers.add(new StateRecord(
                     new RecordKey.MirrorTopic("west", topic, start.generation(), 0, request.requestId()),
-                    new RecordValue.MirrorTopic(Samples.id(topic), Desired.MIRRORING, false, false, 1)));
+                    StateValues.topic(Samples.id(topic), Desired.MIRRORING, false, false, 1)));
             answers.add(
                     Samples.record("west", topic, 0, Samples.recorded(reached, start.generation(), 5, null, 0, -1)));
             answers.add(outcome(request, true, "started 1 topic", details));
@@ -126,7 +127,7 @@ final class StartCommandTest {
             return List.of(
                     new StateRecord(
                             new RecordKey.MirrorTopic("west", "invoices", generation, 0, request.requestId()),
-                            new RecordValue.MirrorTopic(Samples.id("invoices"), Desired.MIRRORING, false, false, 1)),
+                            StateValues.topic(Samples.id("invoices"), Desired.MIRRORING, false, false, 1)),
                     Samples.cut(
                             "west",
                             "invoices",
@@ -198,7 +199,7 @@ final class StartCommandTest {
                 ? List.of(
                         new StateRecord(
                                 new RecordKey.MirrorTopic("west", "invoices", start.generation(), 0, "r"),
-                                new RecordValue.MirrorTopic(null, Desired.MIRRORING, false, false, 1)),
+                                StateValues.topic(null, Desired.MIRRORING, false, false, 1)),
                         outcome(request, true, "started", Map.of()))
                 : List.of());
         var run = cluster.run("start", "west", "--timeout", "50ms");

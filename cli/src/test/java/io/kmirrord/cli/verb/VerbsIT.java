@@ -23,6 +23,7 @@ import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.LogTail;
 import io.kmirrord.testkit.process.Poll;
@@ -195,7 +196,7 @@ final class VerbsIT {
                     topic.read(view -> view.highestGeneration("west") + 1).get(60, TimeUnit.SECONDS);
             writer.write(List.of(new StateRecord(
                             new RecordKey.MirrorTopic("west", "orders", generation, 0, "op"),
-                            new RecordValue.MirrorTopic(topicId, Desired.MIRRORING, false, false, 1))))
+                            StateValues.topic(topicId, Desired.MIRRORING, false, false, 1))))
                     .get(60, TimeUnit.SECONDS);
 
             assertThat(ok(mirrorctl("stopped", "explain", "billing")).out()).doesNotContain("syncs this group");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.check;
 
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.SourceProblem;
 import java.util.LinkedHashMap;
@@ -53,9 +54,9 @@ final class Findings {
     Map<String, String> details() {
         Map<String, String> all = new TreeMap<>(problems);
         topics.forEach((key, names) -> {
-            String first = String.join(", ", names.stream().limit(MOST_NAMES).toList());
-            String more = names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "";
-            all.put(key.get(0) + " on " + first + more, new SourceProblem(key.get(1), key.get(2)).stored());
+            all.put(
+                    key.get(0) + " on " + NameList.first(names, MOST_NAMES).text(),
+                    new SourceProblem(key.get(1), key.get(2)).stored());
         });
         return all;
     }

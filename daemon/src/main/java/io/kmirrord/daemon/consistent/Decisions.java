@@ -12,11 +12,11 @@ import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.consistent.plan.Outline;
 import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.DestinationClient;
 import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.OrderSetting;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -87,8 +87,8 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
                 .omittedBefore(decision.topics().keySet(), scope.topics().keySet());
         return omitted.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "the order after these topics, which are no part of this failover: " + NameList.of(omitted));
+                : Optional.of("the order after these topics, which are no part of this failover: "
+                        + NameList.of(omitted).stored());
     }
 
     /**

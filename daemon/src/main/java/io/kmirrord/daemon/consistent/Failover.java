@@ -3,7 +3,6 @@ package io.kmirrord.daemon.consistent;
 
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Scope;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.Desired;
@@ -12,6 +11,7 @@ import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.codec.RecordSize;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -139,7 +139,8 @@ record Failover(MirrorState state, GroupReset groups, Decision decision) {
         }
         return partitions.isEmpty()
                 ? Optional.empty()
-                : Optional.of("partitions are not truncated yet: " + NameList.of(partitions));
+                : Optional.of("partitions are not truncated yet: "
+                        + NameList.of(partitions).stored());
     }
 
     /** The position is compared in case the partition followed the plan of a concurrent coordinator. */

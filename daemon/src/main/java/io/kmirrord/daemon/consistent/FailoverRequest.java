@@ -6,9 +6,9 @@ import io.kmirrord.daemon.consistent.journal.Scope;
 import io.kmirrord.daemon.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
@@ -119,7 +119,7 @@ final class FailoverRequest {
             reject(
                     ConsistentFailover.ABANDONED,
                     "after a plain stop, these topics opened without the guarantee: "
-                            + NameList.of(abandoned.topics()));
+                            + NameList.of(abandoned.topics()).stored());
         } else {
             done(present.decision().point().details());
         }
@@ -188,8 +188,8 @@ final class FailoverRequest {
     /** Has the search repeated while a leader election, or a topic that is starting, may change its result. */
     private void awaitDestination(Survey survey) {
         if (!request.preview() && !survey.preparing().isEmpty() && supervisor.isRecording()) {
-            throw new NoAnswerException(
-                    "these topics have not started to replicate yet: " + NameList.of(survey.preparing()));
+            throw new NoAnswerException("these topics have not started to replicate yet: "
+                    + NameList.of(survey.preparing()).stored());
         }
         // In time to respond with the sets.
         if (calls.nowMs() + PATIENCE_MS / 4 < Math.min(patientUntilMs, request.expiresMs() - MARGIN_MS)) {

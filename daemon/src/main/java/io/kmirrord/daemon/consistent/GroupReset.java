@@ -8,7 +8,6 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Scope;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
@@ -17,6 +16,7 @@ import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupOffsets;
 import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statetopic.kafka.Answers;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,7 +73,8 @@ record GroupReset(
     static Optional<String> obstacle(Set<String> active) {
         return active.isEmpty()
                 ? Optional.empty()
-                : Optional.of("groups have active members on the destination: " + NameList.of(active)
+                : Optional.of("groups have active members on the destination: "
+                        + NameList.of(active).stored()
                         + ". Stop these applications, or add the groups to groups.exclude");
     }
 

@@ -10,9 +10,9 @@ import io.kmirrord.daemon.consistent.plan.PointSearch;
 import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.daemon.consistent.plan.Span;
 import io.kmirrord.daemon.consistent.plan.Verdict;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecoveryCause;
 import io.kmirrord.statemachine.view.RecoveryProblem;
 import io.kmirrord.statetopic.TopicOrder;
@@ -159,7 +159,8 @@ final class Search {
                     && covered(verdicts(outline, List.of(new TopicSet(part, List.of(), true)))) > 0) {
                 reason +=
                         ". The others have a recovery point if only these are excluded, whose transactions and order are then not covered: "
-                                + NameList.of(Objects.requireNonNull(usable.get(false)));
+                                + NameList.of(Objects.requireNonNull(usable.get(false)))
+                                        .stored();
                 break;
             }
         }

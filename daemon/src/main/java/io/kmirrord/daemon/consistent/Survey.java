@@ -10,6 +10,7 @@ import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.daemon.consistent.plan.Span;
 import io.kmirrord.daemon.consistent.plan.Verdict;
 import io.kmirrord.statemachine.Rewind;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import io.kmirrord.statemachine.view.RecoveryProblem;
@@ -132,10 +133,7 @@ record Survey(
 
     private static List<String> some(Stream<String> lines) {
         List<String> all = lines.distinct().map(Printable::line).toList();
-        return all.size() <= MOST_LINES
-                ? all
-                : Stream.concat(all.stream().limit(MOST_LINES), Stream.of("and " + (all.size() - MOST_LINES) + " more"))
-                        .toList();
+        return NameList.first(all, MOST_LINES).lines();
     }
 
     /**

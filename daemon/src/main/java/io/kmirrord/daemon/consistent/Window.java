@@ -7,9 +7,9 @@ import io.kmirrord.daemon.consistent.plan.Outline;
 import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.daemon.consistent.plan.Span;
 import io.kmirrord.daemon.consistent.plan.Verdict;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Collections;
@@ -101,7 +101,7 @@ final class Window {
             LOG.warn(
                     "mirror {}: giving up the old recovery point of {}: {}",
                     mirror,
-                    NameList.of(holding),
+                    NameList.of(holding).stored(),
                     warning(fullness, free).orElseThrow());
         }
         Map<String, Span> kept = new HashMap<>();

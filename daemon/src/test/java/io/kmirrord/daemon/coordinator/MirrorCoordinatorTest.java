@@ -29,6 +29,7 @@ import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;
@@ -164,7 +165,7 @@ final class MirrorCoordinatorTest {
         assertThat(write.get(1))
                 .isEqualTo(new StateRecord(
                         new RecordKey.MirrorTopic("m", "a", 7, 0, "s1"),
-                        new RecordValue.MirrorTopic(A, Desired.MIRRORING, true, false, clock.get())));
+                        StateValues.topic(A, Desired.MIRRORING, true, false, clock.get())));
         assertThat(retries().get(0))
                 .isEqualTo(new Request.CreateTopic(
                         A,

@@ -11,6 +11,7 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ public final class States {
     public void desired(String mirror, String name, @Nullable UUID id, long generation, int revision, Desired desired) {
         topic.put(
                 new RecordKey.MirrorTopic(mirror, name, generation, revision, "op"),
-                new RecordValue.MirrorTopic(id, desired, false, false, 0));
+                StateValues.topic(id, desired, false, false, 0));
     }
 
     public void state(String mirror, String name, UUID id, int partition, long generation, StateName state) {
@@ -67,7 +68,7 @@ public final class States {
     }
 
     public void beat(int node, long beat, boolean linked) {
-        topic.put(new RecordKey.Heartbeat(node), new RecordValue.Heartbeat(beat, "host", "1.0", linked, 0));
+        topic.put(new RecordKey.Heartbeat(node), new RecordValue.Heartbeat(beat, "host", "1.0", linked, 0, ""));
     }
 
     public MirrorFacts facts(String mirror) {

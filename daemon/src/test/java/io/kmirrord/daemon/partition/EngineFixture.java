@@ -36,6 +36,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.TopicPatterns;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -178,7 +179,7 @@ final class EngineFixture implements EngineMetrics, AutoCloseable {
     void desired(int revision, Desired desired) {
         topic.put(
                 new RecordKey.MirrorTopic("m", "orders", 1, revision, "op"),
-                new RecordValue.MirrorTopic(ID, desired, false, false, 0));
+                StateValues.topic(ID, desired, false, false, 0));
     }
 
     /** A state that an earlier leadership recorded, and the fence that goes with a copy. */

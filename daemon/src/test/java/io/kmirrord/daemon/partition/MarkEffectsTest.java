@@ -111,8 +111,8 @@ final class MarkEffectsTest {
     void anOlderDaemonRequiresTheMarkUntilItIsGone() {
         Map.of(NOW_MS, LMO, NOW_MS - Duration.ofHours(2).toMillis(), OMITTED).forEach((atMs, mark) -> {
             StateView view = new StateView();
-            StateRecord heartbeat =
-                    new StateRecord(new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "h", "0.3.0", true, atMs));
+            StateRecord heartbeat = new StateRecord(
+                    new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "h", "0.3.0", true, atMs, ""));
             view.apply(heartbeat);
             policy.daemons(view, List.of(heartbeat));
             assertThat(put(STATE_LOG)).isEqualTo(mark);

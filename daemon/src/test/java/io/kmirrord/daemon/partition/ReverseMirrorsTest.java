@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,7 +36,7 @@ final class ReverseMirrorsTest {
                 new RecordValue.Mirror(Map.of(), List.of(), List.of(), sourceClusterId, 1, false, 0)));
         view.apply(new StateRecord(
                 new RecordKey.MirrorTopic(name, "orders", generation, 1, "op"),
-                new RecordValue.MirrorTopic(ID, desired, false, false, 0)));
+                StateValues.topic(ID, desired, false, false, 0)));
     }
 
     private void state(String name, long generation, StateName state, @Nullable Position position) {

@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Shrink;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -31,7 +32,7 @@ final class WaitingSettingsTest {
                 new RecordValue.Mirror(Map.of(), List.of(), List.of(), "us", 1, false, 0)));
         view.apply(new StateRecord(
                 new RecordKey.MirrorTopic("m", "orders", 7, 1, "op"),
-                new RecordValue.MirrorTopic(new UUID(1, 2), Desired.MIRRORING, false, false, 0)));
+                StateValues.topic(new UUID(1, 2), Desired.MIRRORING, false, false, 0)));
         waits(6, Map.of("retention.ms", new Shrink("1", 900)));
         assertThat(WaitingSettings.of(view, "m")).as("another generation").isEmpty();
         waits(

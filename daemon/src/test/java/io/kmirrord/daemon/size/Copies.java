@@ -24,6 +24,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -124,7 +125,7 @@ final class Copies {
                     SleepingLogs.id(number).getLeastSignificantBits());
             records.add(new StateRecord(
                     new RecordKey.MirrorTopic(MIRROR, name, 1, 0, "op"),
-                    new RecordValue.MirrorTopic(id, Desired.MIRRORING, false, false, 0)));
+                    StateValues.topic(id, Desired.MIRRORING, false, false, 0)));
             for (int partition = 0; partition < each; partition++) {
                 records.add(RecordedStates.of(MIRROR, name, id, partition, 1, StateName.MIRRORING, null));
                 led.add(new LocalLeadership(new TopicIdPartition(id, partition), name, LEADER_EPOCH));

@@ -20,6 +20,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.Suspicion;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class VerifyPlanTest {
                 new RecordValue.Mirror(config, List.of("orders"), List.of(), "cluster-a", 1, false, 1));
         put(
                 new RecordKey.MirrorTopic("west", "orders", GENERATION, 1, "op"),
-                new RecordValue.MirrorTopic(ORDERS, Desired.MIRRORING, false, false, 1));
+                StateValues.topic(ORDERS, Desired.MIRRORING, false, false, 1));
         return state(StateName.MIRRORING, GENERATION);
     }
 

@@ -9,6 +9,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ final class MirrorSelectorTest {
                 new RecordValue.Mirror(config, List.of(topic), List.of(), "source", 1, false, 1)));
         view.apply(new StateRecord(
                 new RecordKey.MirrorTopic(mirror, topic, generation, 1, "stop"),
-                new RecordValue.MirrorTopic(null, Desired.STOPPED, false, false, 1)));
+                StateValues.topic(null, Desired.STOPPED, false, false, 1)));
     }
 
     @Test

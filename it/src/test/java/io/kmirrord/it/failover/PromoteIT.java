@@ -13,10 +13,10 @@ import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.HashMap;
@@ -207,7 +207,7 @@ class PromoteIT {
                         .mapToObj(number -> new StateRecord(
                                 new RecordKey.MirrorTopic(
                                         "large", "t".repeat(240) + number, System.currentTimeMillis(), 0, "op"),
-                                new RecordValue.MirrorTopic(new UUID(7, number), Desired.PAUSED, false, false, 0)))
+                                StateValues.topic(new UUID(7, number), Desired.PAUSED, false, false, 0)))
                         .toList());
         Console stopped = Console.at(site.cluster(), "failover", "large", "--yes", "--no-wait");
         assertThat(stopped.exitCode()).as(stopped.err()).isZero();

@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -212,7 +213,7 @@ class AttackIT {
         UUID id = topicId(VICTIM);
         forge(
                 new RecordKey.MirrorTopic("greedy", VICTIM, 1, 1, "op"),
-                new RecordValue.MirrorTopic(id, Desired.MIRRORING, true, true, 1));
+                StateValues.topic(id, Desired.MIRRORING, true, true, 1));
         requireLogged("greedy/" + VICTIM, "SOURCE_TOPIC_NOT_ALLOWED");
         forge(
                 new RecordKey.AclSync("greedy", 1, "TOPIC", "LITERAL", SALARIES),

@@ -19,6 +19,7 @@ import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.client.StateClients;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ final class SimulatedDaemon implements AutoCloseable {
         topics.forEach((name, id) -> {
             records.add(new StateRecord(
                     new RecordKey.MirrorTopic(MIRROR, name, generation, 1, "start"),
-                    new RecordValue.MirrorTopic(id, Desired.MIRRORING, false, false, nowMs)));
+                    StateValues.topic(id, Desired.MIRRORING, false, false, nowMs)));
             for (int index = 0; index < partitionsEach; index++) {
                 records.add(new StateRecord(
                         new RecordKey.MirrorPartitionState(MIRROR, id, index, generation, 0),
@@ -142,7 +143,7 @@ final class SimulatedDaemon implements AutoCloseable {
         long nowMs = System.currentTimeMillis();
         write(List.of(new StateRecord(
                 new RecordKey.Heartbeat(node),
-                new RecordValue.Heartbeat(
+                StateValues.heartbeat(
                         nowMs, "localhost", "simulated", true, nowMs, "", null, List.of(ProgressNeed.SNAPSHOTS)))));
     }
 

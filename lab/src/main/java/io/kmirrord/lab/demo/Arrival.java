@@ -3,8 +3,8 @@ package io.kmirrord.lab.demo;
 
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.lab.site.Site;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.testkit.process.Poll;
 import io.kmirrord.testkit.workload.PartitionReport;
 import io.kmirrord.testkit.workload.TopicReport;

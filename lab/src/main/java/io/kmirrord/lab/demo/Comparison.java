@@ -3,8 +3,8 @@ package io.kmirrord.lab.demo;
 
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.lab.site.Site;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.compare.ClusterComparison;
 import io.kmirrord.testkit.compare.ClusterReader;

@@ -2,8 +2,8 @@
 package io.kmirrord.lab.demo;
 
 import io.kmirrord.cli.io.OutputFormat;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -5,7 +5,7 @@ import io.kmirrord.cli.Mirrorctl;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.cli.io.Console;
 import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Plural;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.testkit.cluster.ClusterStartException;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;

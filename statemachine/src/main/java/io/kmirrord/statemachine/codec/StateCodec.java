@@ -11,23 +11,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.kmirrord.statemachine.Anchor;
-import io.kmirrord.statemachine.Continuity;
-import io.kmirrord.statemachine.Cuts;
-import io.kmirrord.statemachine.Gaps;
-import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Rewind;
-import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.ConfigDrift;
-import io.kmirrord.statemachine.view.ConfigOrigins;
 import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.ReadinessSummary;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
@@ -52,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The names are those of the records' components. Unknown fields are ignored. The bytes of a key never change between
  * releases, or compaction would keep both: nothing is ever added to a key of a type that exists. A field that a later
- * release adds to a value is unknown to this one; that release must supply it for values of this one.
+ * release adds to a value is unknown to this one; that release declares its default in {@link AddedComponents}.
  */
 public final class StateCodec {
     /** Version that this release writes, and the highest that it reads. */
@@ -233,8 +221,7 @@ public final class StateCodec {
                     Decoded.Cause.UNKNOWN_VERSION,
                     type.getSimpleName() + " of version " + version + "; accepted: 1 to " + VERSION);
         }
-        supplyAdded(object);
-        object.path("skipped").forEach(StateCodec::supplyToSkipped);
+        AddedComponents.supply(object, type, MAPPER);
         return MAPPER.treeToValue(mayHoldOthers(bytes) ? printable(object, false) : object, type);
     }
 
@@ -275,164 +262,6 @@ public final class StateCodec {
             return all;
         }
         return node;
-    }
-
-    /** Adds the fields that values of earlier releases lack. */
-    private static void supplyAdded(ObjectNode value) {
-        for (JsonNode mirror : value.path("coordinated")) {
-            if (mirror instanceof ObjectNode coordinated) {
-                coordinated.putIfAbsent("pointAgeMs", LongNode.valueOf(-1));
-                supply(coordinated, "readiness", ReadinessSummary.NONE);
-            }
-        }
-        if (value.path("start") instanceof ObjectNode previewed) {
-            supplyAdded(previewed);
-        }
-        if (value.path("state").path("memory") instanceof ObjectNode memory) {
-            supply(memory, "gaps", Gaps.NONE);
-            memory.putIfAbsent("failedRevision", IntNode.valueOf(-1));
-            supply(memory, "cuts", Cuts.NONE);
-            if (memory.path("cuts") instanceof ObjectNode cuts) {
-                cuts.putIfAbsent("stoppedEnd", LongNode.valueOf(0));
-            }
-            memory.putIfAbsent("heldSinceMs", LongNode.valueOf(0));
-            memory.putIfAbsent("heldStart", LongNode.valueOf(0));
-            memory.putIfAbsent("chosenStart", LongNode.valueOf(0));
-            memory.putIfAbsent("firstOffset", LongNode.valueOf(0));
-            supply(memory, "anchor", Anchor.NONE);
-            memory.putIfAbsent("reversedStart", LongNode.valueOf(0));
-            memory.putIfAbsent("highestSourceEpoch", IntNode.valueOf(-1));
-            supply(memory, "offsetGaps", OffsetGaps.NONE);
-            supply(memory, "continuity", Continuity.NONE);
-        }
-        for (String pass : List.of("last", "running")) {
-            if (value.path(pass) instanceof ObjectNode compared) {
-                compared.putIfAbsent("sourceOnly", LongNode.valueOf(0));
-                compared.putIfAbsent("keysTo", IntNode.valueOf(0));
-                compared.putIfAbsent("followUp", BooleanNode.FALSE);
-                supplyToDifferences(compared);
-            }
-        }
-        supplyConfigSync(value);
-        if (value.path("state").path("failure") instanceof ObjectNode failure
-                && "CONTROLLER_UNSERVED".equals(failure.path("code").textValue())) {
-            failure.put("code", FailureCode.BRIDGE_UNAVAILABLE.name());
-        }
-        if (value.path("includes") instanceof ArrayNode includes && value.has("sourceClusterId")) {
-            // Earlier releases followed every pattern of a mirror once anything of it was started.
-            boolean begun = !value.path("sourceClusterId").isNull();
-            value.putIfAbsent("started", begun ? includes : MAPPER.createArrayNode());
-            value.putIfAbsent("edition", IntNode.valueOf(0));
-        }
-        if (value.has("confirmCut") && value.has("desired")) {
-            value.putIfAbsent("seenEnds", MAPPER.createObjectNode());
-            value.putIfAbsent("chosenStarts", MAPPER.createObjectNode());
-            value.putIfAbsent("rewind", MAPPER.nullNode());
-            value.putIfAbsent("offsetGap", LongNode.valueOf(0));
-        } else if (value.has("confirmCut")) {
-            value.putIfAbsent("confirmedLoss", IntNode.valueOf(0));
-            value.putIfAbsent("replaceEmpty", MAPPER.getNodeFactory().booleanNode(false));
-            value.putIfAbsent("confirmConsumers", BooleanNode.FALSE);
-            value.putIfAbsent("fromMs", LongNode.valueOf(DaemonRequest.StartRequest.EARLIEST));
-        }
-        if (value.has("nodeId") && value.has("includes")) {
-            value.putIfAbsent("start", BooleanNode.FALSE);
-        }
-        supplyAddedToMoves(value);
-        if (value.has("claimedBy")) {
-            value.putIfAbsent("omittedTopics", IntNode.valueOf(0));
-        }
-        if (value.has("bridgeLinked")) {
-            value.putIfAbsent("problem", TextNode.valueOf(""));
-            value.putIfAbsent("allowedAddresses", MAPPER.nullNode());
-            value.putIfAbsent("requests", MAPPER.createArrayNode());
-            value.putIfAbsent("coordinated", MAPPER.createObjectNode());
-            value.putIfAbsent("forgotten", MAPPER.createArrayNode());
-            value.putIfAbsent("holds", MAPPER.createArrayNode());
-            value.putIfAbsent("moved", MAPPER.createArrayNode());
-        }
-        supplyAddedToSyncs(value);
-        supplyAddedToRpo(value);
-    }
-
-    private static void supplyToDifferences(ObjectNode pass) {
-        for (JsonNode difference : pass.path("differences")) {
-            if (difference instanceof ObjectNode one) {
-                one.putIfAbsent("onSource", BooleanNode.FALSE);
-                one.putIfAbsent("earlier", BooleanNode.FALSE);
-            }
-        }
-    }
-
-    private static void supplyAddedToRpo(ObjectNode value) {
-        if (value.has("proven")) {
-            value.putIfAbsent("releaseAfterMs", LongNode.valueOf(0));
-            value.putIfAbsent("provenUntilRelease", BooleanNode.FALSE);
-            value.putIfAbsent("pending", BooleanNode.FALSE);
-        }
-        if (value.path("alarms") instanceof ArrayNode alarms) {
-            value.putIfAbsent("enforced", MAPPER.createArrayNode());
-            for (JsonNode alarm : alarms) {
-                if (alarm instanceof ObjectNode one) {
-                    one.putIfAbsent("released", BooleanNode.FALSE);
-                }
-            }
-        }
-    }
-
-    private static void supplyAddedToMoves(ObjectNode value) {
-        if (value.has("quietMs")) {
-            value.putIfAbsent("assessed", BooleanNode.FALSE);
-        }
-        if (value.has("confirmedOffsets")) {
-            value.putIfAbsent("offsetGap", LongNode.valueOf(DaemonRequest.ScopedFailover.SAME_GAP));
-        }
-    }
-
-    private static void supplyAddedToSyncs(ObjectNode value) {
-        if (value.has("acls")) {
-            value.putIfAbsent("vanishedMs", MAPPER.createObjectNode());
-        }
-        if (value.path("cutsFollowed") instanceof ArrayNode cuts) {
-            for (JsonNode group : value.path("groups")) {
-                if (group instanceof ObjectNode one) {
-                    one.putIfAbsent("vanishedMs", LongNode.valueOf(0));
-                }
-            }
-            value.putIfAbsent(
-                    "revision", LongNode.valueOf(value.path("partitions").size() + (long) cuts.size()));
-            value.putIfAbsent("cutsOwed", MAPPER.createArrayNode());
-            value.putIfAbsent("ownPlaces", MAPPER.createArrayNode());
-            value.putIfAbsent("groups", MAPPER.createArrayNode());
-            for (JsonNode owed : value.path("cutsOwed")) {
-                if (owed instanceof ObjectNode one) {
-                    one.putIfAbsent("seen", LongNode.valueOf(-1));
-                }
-            }
-        }
-    }
-
-    private static void supplyConfigSync(ObjectNode value) {
-        if (value.has("shrinks")) {
-            supply(value, "origins", ConfigOrigins.NONE);
-            supply(value, "drift", ConfigDrift.NONE);
-        }
-        if (value.path("origins").path("reversal") instanceof ObjectNode reversal) {
-            reversal.putIfAbsent("declared", MAPPER.createObjectNode());
-        }
-    }
-
-    private static void supplyToSkipped(JsonNode item) {
-        if (item instanceof ObjectNode skipped) {
-            skipped.putIfAbsent("offsets", MAPPER.nullNode());
-            skipped.putIfAbsent("clauses", MAPPER.nullNode());
-        }
-    }
-
-    private static void supply(ObjectNode object, String field, Record absent) {
-        if (!object.has(field)) {
-            object.set(field, MAPPER.valueToTree(absent));
-        }
     }
 
     private static final class UnreadableException extends Exception {

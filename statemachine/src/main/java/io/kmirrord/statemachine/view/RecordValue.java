@@ -134,11 +134,6 @@ public sealed interface RecordValue
             chosenStarts = Map.copyOf(chosenStarts);
         }
 
-        public MirrorTopic(
-                @Nullable UUID topicId, Desired desired, boolean overwriteLocal, boolean confirmCut, long atMs) {
-            this(topicId, desired, overwriteLocal, confirmCut, Map.of(), Map.of(), atMs);
-        }
-
         /** Creates a desired state without a rewind. */
         public MirrorTopic(
                 @Nullable UUID topicId,
@@ -295,7 +290,7 @@ public sealed interface RecordValue
         public static final int MOST_OWN_PLACES = 1_000;
 
         /** Before anything was synced. */
-        public static final GroupSync NONE = new GroupSync(0, List.of(), List.of(), List.of(), List.of(), 0);
+        public static final GroupSync NONE = new GroupSync(0, List.of(), List.of(), List.of(), List.of(), List.of(), 0);
 
         public GroupSync {
             partitions = List.copyOf(partitions);
@@ -303,17 +298,6 @@ public sealed interface RecordValue
             cutsOwed = List.copyOf(cutsOwed);
             ownPlaces = List.copyOf(ownPlaces);
             groups = List.copyOf(groups);
-        }
-
-        /** Without origins. */
-        public GroupSync(
-                long revision,
-                List<Integer> partitions,
-                List<String> cutsFollowed,
-                List<CutOwed> cutsOwed,
-                List<String> ownPlaces,
-                long atMs) {
-            this(revision, partitions, cutsFollowed, cutsOwed, ownPlaces, List.of(), atMs);
         }
     }
 
@@ -444,16 +428,9 @@ public sealed interface RecordValue
             moved = List.copyOf(moved);
         }
 
-        /** Of a daemon that coordinates no mirror. */
+        /** Creates a heartbeat that reports nothing but the daemon's problem. */
         public Heartbeat(
-                long beat,
-                String host,
-                String daemonVersion,
-                boolean bridgeLinked,
-                long atMs,
-                String problem,
-                @Nullable List<String> allowedAddresses,
-                List<String> requests) {
+                long beat, String host, String daemonVersion, boolean bridgeLinked, long atMs, String problem) {
             this(
                     beat,
                     host,
@@ -461,35 +438,12 @@ public sealed interface RecordValue
                     bridgeLinked,
                     atMs,
                     problem,
-                    allowedAddresses,
-                    requests,
+                    null,
+                    List.of(),
                     Map.of(),
                     List.of(),
                     List.of(),
                     List.of());
-        }
-
-        /** Of a daemon that does not report the requests that it serves. */
-        public Heartbeat(
-                long beat,
-                String host,
-                String daemonVersion,
-                boolean bridgeLinked,
-                long atMs,
-                String problem,
-                @Nullable List<String> allowedAddresses) {
-            this(beat, host, daemonVersion, bridgeLinked, atMs, problem, allowedAddresses, List.of());
-        }
-
-        /** Of a daemon that does not report its allowed addresses. */
-        public Heartbeat(
-                long beat, String host, String daemonVersion, boolean bridgeLinked, long atMs, String problem) {
-            this(beat, host, daemonVersion, bridgeLinked, atMs, problem, null);
-        }
-
-        /** Of a daemon that acts. */
-        public Heartbeat(long beat, String host, String daemonVersion, boolean bridgeLinked, long atMs) {
-            this(beat, host, daemonVersion, bridgeLinked, atMs, "");
         }
 
         @Override

@@ -121,7 +121,13 @@ final class RecordRulesTest {
             assertThat(decode(new StateRecord(
                             new RecordKey.MirrorTopic("west", "a", generation, 1, "op"),
                             new RecordValue.MirrorTopic(
-                                    null, io.kmirrord.statemachine.Desired.STOPPED, false, false, 1))))
+                                    null,
+                                    io.kmirrord.statemachine.Desired.STOPPED,
+                                    false,
+                                    false,
+                                    Map.of(),
+                                    Map.of(),
+                                    1))))
                     .as("generation %s", generation)
                     .isInstanceOf(Unreadable.class);
         }
@@ -135,7 +141,7 @@ final class RecordRulesTest {
     }
 
     private static StateRecord beat(long beat) {
-        return new StateRecord(new RecordKey.Heartbeat(4), new RecordValue.Heartbeat(beat, "h", "9", true, NOW));
+        return new StateRecord(new RecordKey.Heartbeat(4), new RecordValue.Heartbeat(beat, "h", "9", true, NOW, ""));
     }
 
     @Test

@@ -65,7 +65,7 @@ final class RecordSizeTest {
                 .map(number -> topic + "-" + number + "/1798000000000-1048576-12")
                 .toList();
         RecordKey key = share ? new RecordKey.ShareGroupSync("m", topic, 5) : new RecordKey.GroupSync("m", topic, 5);
-        RecordValue sync = new RecordValue.GroupSync(1, partitions, ids, List.of(), List.of(), 5);
+        RecordValue sync = new RecordValue.GroupSync(1, partitions, ids, List.of(), List.of(), List.of(), 5);
         StateCodec codec = new StateCodec();
         Decoded read = codec.decode(codec.encode(key), codec.encode(fitted(key, sync)));
         assertThat(read.equals(new Decoded.Known(new StateRecord(key, sync)))).isTrue();
@@ -78,7 +78,8 @@ final class RecordSizeTest {
             targets.put(partition, new Rewind.Target(1_000_000_000_000L, 3_000_000, List.of(10_000_000L, 10_000_001L)));
         }
         RecordKey key = new RecordKey.MirrorTopic("m", "t", 5, 1, "op");
-        RecordValue.MirrorTopic plain = new RecordValue.MirrorTopic(null, Desired.STOPPED, false, false, 5);
+        RecordValue.MirrorTopic plain =
+                new RecordValue.MirrorTopic(null, Desired.STOPPED, false, false, Map.of(), Map.of(), 5);
         RecordValue value = plain.withRewind(new Rewind(targets, false));
         StateCodec codec = new StateCodec();
         Decoded read = codec.decode(codec.encode(key), codec.encode(fitted(key, value)));

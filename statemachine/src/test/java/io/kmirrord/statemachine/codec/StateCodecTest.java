@@ -165,7 +165,7 @@ final class StateCodecTest {
                         new RecordKey.OperationOutcome("west", "op-2"),
                         new RecordValue.Outcome(false, "topic is in mirror east", -1, 2_000, Map.of())),
                 new StateRecord(
-                        new RecordKey.Heartbeat(4), new RecordValue.Heartbeat(77, "host-4", "0.1.0", true, 2_000)),
+                        new RecordKey.Heartbeat(4), new RecordValue.Heartbeat(77, "host-4", "0.1.0", true, 2_000, "")),
                 new StateRecord(new RecordKey.Heartbeat(5), null),
                 new StateRecord(new RecordKey.RestoredFrom(TOPIC), new RecordValue.RestoredFrom(3_000)),
                 new StateRecord(
@@ -242,7 +242,7 @@ final class StateCodecTest {
                 new StateRecord(new RecordKey.Request("west", "r-10"), new DaemonRequest.SyncRequest(9_000)),
                 new StateRecord(
                         new RecordKey.ShareGroupSync("west", "orders", 17),
-                        new RecordValue.GroupSync(1, List.of(0), List.of(), List.of(), List.of(), 2_600)),
+                        new RecordValue.GroupSync(1, List.of(0), List.of(), List.of(), List.of(), List.of(), 2_600)),
                 new StateRecord(
                         new RecordKey.Request("west", "r-11"),
                         new DaemonRequest.DiffRequest(List.of("orders.*"), List.of("topics", "quotas"), 9_000)),
@@ -393,8 +393,8 @@ final class StateCodecTest {
         String value = "{\"type\":\"Heartbeat\",\"v\":1,\"beat\":1,\"host\":\"h\",\"daemonVersion\":\"9\","
                 + "\"bridgeLinked\":true,\"atMs\":5,\"mood\":{\"good\":[1,2]}}";
         assertThat(codec.decode(bytes("{\"type\":\"Heartbeat\",\"v\":1,\"nodeId\":4}"), bytes(value)))
-                .isEqualTo(new Known(
-                        new StateRecord(new RecordKey.Heartbeat(4), new RecordValue.Heartbeat(1, "h", "9", true, 5))));
+                .isEqualTo(new Known(new StateRecord(
+                        new RecordKey.Heartbeat(4), new RecordValue.Heartbeat(1, "h", "9", true, 5, ""))));
     }
 
     @Test
@@ -415,8 +415,8 @@ final class StateCodecTest {
         String key = "{\"type\":\"GroupSync\",\"v\":1,\"mirror\":\"west\",\"topic\":\"orders\",\"generation\":17}";
         String older = "{\"type\":\"GroupSync\",\"v\":1,\"partitions\":[0,1],"
                 + "\"cutsFollowed\":[\"orders-0/17-12-7\"],\"atMs\":2600}";
-        RecordValue.GroupSync read =
-                new RecordValue.GroupSync(3, List.of(0, 1), List.of("orders-0/17-12-7"), List.of(), List.of(), 2_600);
+        RecordValue.GroupSync read = new RecordValue.GroupSync(
+                3, List.of(0, 1), List.of("orders-0/17-12-7"), List.of(), List.of(), List.of(), 2_600);
         assertThat(codec.decode(bytes(key), bytes(older)))
                 .isEqualTo(new Known(new StateRecord(new RecordKey.GroupSync("west", "orders", 17), read)));
     }

@@ -77,7 +77,7 @@ final class Histories {
                         1 + random.nextLong(generation),
                         random.nextInt(4),
                         "op-" + operation++),
-                new RecordValue.MirrorTopic(null, desired, random.nextBoolean(), false, 1));
+                new RecordValue.MirrorTopic(null, desired, random.nextBoolean(), false, Map.of(), Map.of(), 1));
     }
 
     private void request() {

@@ -53,7 +53,7 @@ final class StateViewTest {
     private static StateRecord desired(long generation, int revision, String operation, Desired desired) {
         return new StateRecord(
                 new RecordKey.MirrorTopic("west", "a", generation, revision, operation),
-                new RecordValue.MirrorTopic(TOPIC, desired, false, false, 1));
+                new RecordValue.MirrorTopic(TOPIC, desired, false, false, Map.of(), Map.of(), 1));
     }
 
     private static StateView view(StateRecord... records) {

@@ -3,7 +3,6 @@ package io.kmirrord.cli.operation.mirror;
 
 import io.kmirrord.cli.cluster.Destination;
 import io.kmirrord.cli.cluster.DestinationTopic;
-import io.kmirrord.cli.io.Plural;
 import io.kmirrord.cli.operation.Invocation;
 import io.kmirrord.cli.plan.StateQuota;
 import io.kmirrord.cli.plan.VerifyRequestPlan;
@@ -12,6 +11,7 @@ import io.kmirrord.cli.progress.Verifications;
 import io.kmirrord.cli.progress.VerifiedPartition;
 import io.kmirrord.cli.progress.Waiter;
 import io.kmirrord.cli.report.VerifyReport;
+import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.consistent.plan;
 import io.kmirrord.daemon.consistent.plan.Effects.Consumed;
 import io.kmirrord.daemon.consistent.plan.Effects.Write;
 import io.kmirrord.daemon.consistent.plan.History.Decided;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.RecoveryPoint;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Describes a plan for the operator. */
 record Figures(History history, Map<Integer, Tail> tails, Effects effects, Survivors survivors) {
@@ -160,12 +160,7 @@ record Figures(History history, Map<Integer, Tail> tails, Effects effects, Survi
             }
         }
         List<String> shown = lines.stream().map(Printable::shortLine).toList();
-        return shown.size() <= MOST_NAMES
-                ? shown
-                : Stream.concat(
-                                shown.stream().limit(MOST_NAMES),
-                                Stream.of("and " + (shown.size() - MOST_NAMES) + " more"))
-                        .toList();
+        return NameList.first(shown, MOST_NAMES).lines();
     }
 
     private String topic(int partition) {

@@ -3,7 +3,6 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.SourceSite;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
@@ -11,6 +10,7 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
@@ -67,7 +67,9 @@ record ClusterRules(Reads reads) {
         }
         if (!unreadOnSource.isEmpty()) {
             throw reads.failed(
-                    Place.SOURCE, "no min.insync.replicas for " + NameList.of(new TreeSet<>(unreadOnSource)));
+                    Place.SOURCE,
+                    "no min.insync.replicas for "
+                            + NameList.of(new TreeSet<>(unreadOnSource)).stored());
         }
         return ReadinessItem.ifAny(Risk.DESTINATION_UNREAD, unread, List.of());
     }

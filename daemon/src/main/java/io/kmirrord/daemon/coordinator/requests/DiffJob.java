@@ -3,7 +3,6 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.NameConflicts;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.daemon.source.SourceListing;
@@ -19,6 +18,7 @@ import io.kmirrord.statemachine.diff.Difference;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.ComparisonCode;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -109,7 +109,7 @@ public record DiffJob(
             return DiffOutcome.refused(
                     "NO_TOPIC",
                     "no topic of the mirror matches " + String.join(", ", unmatched) + "; its topics are: "
-                            + NameList.of(names));
+                            + NameList.of(names).stored());
         }
         names.removeIf(name -> !patterns.isEmpty() && !patterns.matches(name));
         return read(new DiffReads(

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statemachine.view.ComparisonCode;
@@ -12,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** Outcomes of a promotion. Their size is bounded. Pure; the writer fills in nodes and times. */
@@ -84,8 +84,8 @@ final class PromotionReport {
     }
 
     private static String joined(List<String> texts, int most, String separator) {
-        String first = texts.stream().limit(most).map(PromotionReport::line).collect(Collectors.joining(separator));
-        return texts.size() > most ? first + separator + "and " + (texts.size() - most) + " more" : first;
+        return NameList.first(texts.stream().map(PromotionReport::line).toList(), most)
+                .joined(separator);
     }
 
     private static String line(String text) {

@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.Rounds;
 import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ public final class SyncNowJob {
 
     private void put(String name, List<String> topics) {
         if (!topics.isEmpty()) {
-            details.put(name, NameList.of(topics));
+            details.put(name, NameList.of(topics).stored());
         }
     }
 }

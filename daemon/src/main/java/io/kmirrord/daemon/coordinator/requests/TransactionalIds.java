@@ -5,6 +5,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
 import io.kmirrord.statetopic.kafka.Problems;
@@ -20,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -89,12 +89,9 @@ final class TransactionalIds {
     private static String text(Set<Long> producers, Map<Long, String> ids) {
         List<String> parts = new ArrayList<>();
         if (!ids.isEmpty()) {
-            String shown = ids.values().stream()
-                    .sorted()
-                    .limit(SHOWN)
-                    .map(Printable::shortLine)
-                    .collect(Collectors.joining(", "));
-            parts.add(ids.size() > SHOWN ? shown + " and " + (ids.size() - SHOWN) + " more (" + LIST_ALL + ")" : shown);
+            NameList shown = NameList.first(
+                    ids.values().stream().sorted().map(Printable::shortLine).toList(), SHOWN);
+            parts.add(shown.text() + (shown.omitted() > 0 ? " (" + LIST_ALL + ")" : ""));
         }
         long unnamed = producers.stream()
                 .filter(producer -> !ids.containsKey(producer))

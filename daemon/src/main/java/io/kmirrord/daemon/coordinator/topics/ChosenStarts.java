@@ -4,13 +4,13 @@ package io.kmirrord.daemon.coordinator.topics;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,7 +71,7 @@ final class ChosenStarts {
         if (!compacted.isEmpty()) {
             throw new RefusedException(
                     RefusalCode.COPIED_WHOLE,
-                    NameList.of(compacted)
+                    NameList.of(compacted).stored()
                             + ": compacted topics must be replicated in full, because an old record may be the only one for"
                             + " its key; omit them from this command with --exclude, and start them without --from");
         }

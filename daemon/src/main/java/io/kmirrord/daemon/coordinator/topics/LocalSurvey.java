@@ -9,7 +9,6 @@ import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.PartitionMaps;
@@ -19,6 +18,7 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -121,7 +121,7 @@ final class LocalSurvey {
         if (!uploaded.isEmpty()) {
             throw new RefusedException(
                     RefusalCode.UPLOADED_DATA,
-                    "the records to truncate in " + NameList.of(uploaded) + " are in tiered storage, which Kafka cannot"
+                    "the records to truncate in " + NameList.of(uploaded).stored() + " are in tiered storage, which Kafka cannot"
                             + " truncate; select the other topics, and replicate these from scratch as in docs/deploy/tiered-storage.md");
         }
     }

@@ -4,11 +4,11 @@ package io.kmirrord.daemon.coordinator.topics;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
@@ -70,7 +70,8 @@ public final class MovedTopics {
         return facts.isOver() && plan.start().isEmpty() && !plan.moved().isEmpty()
                 ? new Refusal(
                         RefusalCode.NO_TOPIC,
-                        "no topic can start, because the destination has taken over " + NameList.of(plan.moved())
+                        "no topic can start, because the destination has taken over "
+                                + NameList.of(plan.moved()).stored()
                                 + "; only if their applications use the source, start them with --topics")
                 : null;
     }

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.sync.configs.RetentionConfigs;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.settings.ConfigSettings;
+import io.kmirrord.statemachine.settings.NameList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Tells operators before a start where new topics retain less than the source, or more than the destination's default. For one thread. */
 final class RetentionNotes {
@@ -60,10 +60,10 @@ final class RetentionNotes {
 
     /** Returns one line, or an empty string if there is no note. */
     String text() {
-        return topicsByNote.entrySet().stream()
-                        .limit(MOST)
-                        .map(note -> note.getKey() + " for " + NameList.of(note.getValue()))
-                        .collect(Collectors.joining("; "))
-                + (topicsByNote.size() > MOST ? "; and " + (topicsByNote.size() - MOST) + " more" : "");
+        List<String> notes = topicsByNote.entrySet().stream()
+                .map(note ->
+                        note.getKey() + " for " + NameList.of(note.getValue()).stored())
+                .toList();
+        return NameList.first(notes, MOST).joined("; ");
     }
 }

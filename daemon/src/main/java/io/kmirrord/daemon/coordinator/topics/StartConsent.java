@@ -3,11 +3,11 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.groups.TruncatedReaders;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,9 +42,9 @@ record StartConsent(LocalRecords local, TruncationForecast forecast, TruncatedRe
                 .filter(group -> !active.contains(group))
                 .collect(Collectors.toSet());
         Map<String, String> details = new HashMap<>();
-        details.put("groups with active members", NameList.of(active));
-        details.put("groups past the truncation offset", NameList.of(idle));
-        details.put("groups not checked", NameList.of(groups.unknown()));
+        details.put("groups with active members", NameList.of(active).stored());
+        details.put("groups past the truncation offset", NameList.of(idle).stored());
+        details.put("groups not checked", NameList.of(groups.unknown()).stored());
         details.values().removeIf(String::isEmpty);
         return details;
     }
@@ -74,7 +74,7 @@ record StartConsent(LocalRecords local, TruncationForecast forecast, TruncatedRe
         if (consumers) {
             causes.add(
                     "active consumers of the truncated partitions could skip or reread records when the offsets are reused"
-                            + " (groups: " + NameList.of(groups.activeGroups())
+                            + " (groups: " + NameList.of(groups.activeGroups()).stored()
                             + "; a member that has ended without leaving counts until its session times out, 45 s by default)");
             steps.add("stop those consumers or pass --confirm-consumers");
         }

@@ -10,7 +10,6 @@ import io.kmirrord.daemon.coordinator.job.DownWait;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.NameConflicts;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.NodeCheck;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
@@ -21,6 +20,7 @@ import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.RaisedRetention;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.DaemonRequest;
@@ -319,11 +319,14 @@ public final class StartJob {
         report.drops(new TopicReplacement(calls).droppedConfigs(creations, replaced));
         Map<String, String> details = new HashMap<>(consent.details());
         if (!validation.untested().isEmpty()) {
-            details.put(DaemonRequest.StartPreview.UNTESTED, NameList.of(validation.untested()));
+            details.put(
+                    DaemonRequest.StartPreview.UNTESTED,
+                    NameList.of(validation.untested()).stored());
         }
         Set<String> takenOver = new HashSet<>(local.takenOver());
         takenOver.addAll(plan.moved());
-        details.put(DaemonRequest.StartPreview.TAKEN_OVER, NameList.of(takenOver));
+        details.put(
+                DaemonRequest.StartPreview.TAKEN_OVER, NameList.of(takenOver).stored());
         details.putAll(report.refusedDetails());
         details.putAll(configs.details());
         if (loss != null) {

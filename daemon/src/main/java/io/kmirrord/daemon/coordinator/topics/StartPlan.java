@@ -3,12 +3,12 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
@@ -162,7 +162,7 @@ record StartPlan(
             return new Refusal(
                     RefusalCode.SECOND_START,
                     Plural.of(skipped.size(), "matching topic was", "matching topics were") + " already started: "
-                            + NameList.of(skipped) + "; to start a new generation of a topic, stop it first");
+                            + NameList.of(skipped).stored() + "; to start a new generation of a topic, stop it first");
         }
         return refused.isEmpty()
                 ? new Refusal(

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.coordinator.job.NameList;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.RefusalCode;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import java.util.LinkedHashMap;
@@ -94,19 +94,21 @@ final class StartReport {
 
     /** Returns the message of a dry run. */
     String preview() {
-        return "would start " + (started.isEmpty() ? "no topic yet" : NameList.of(started)) + omissions()
-                + droppedConfigs() + refusals();
+        return "would start "
+                + (started.isEmpty() ? "no topic yet" : NameList.of(started).stored()) + omissions() + droppedConfigs()
+                + refusals();
     }
 
     private String omissions() {
         return (moved.isEmpty()
                         ? ""
-                        : "; skipped, because the destination has taken them over: " + NameList.of(moved)
+                        : "; skipped, because the destination has taken them over: "
+                                + NameList.of(moved).stored()
                                 + " (only if their applications use the source, start them with --topics)")
                 + (tooling.isEmpty()
                         ? ""
-                        : "; skipped, because they belong to tools of the source cluster: " + NameList.of(tooling)
-                                + " (to mirror them, name them in --topics)");
+                        : "; skipped, because they belong to tools of the source cluster: "
+                                + NameList.of(tooling).stored() + " (to mirror them, name them in --topics)");
     }
 
     private String droppedConfigs() {
@@ -114,8 +116,9 @@ final class StartReport {
                 ? ""
                 : "; warning: --replace-empty drops the configs of "
                         + NameList.of(dropped.entrySet().stream()
-                                .map(topic -> topic.getKey() + " (" + topic.getValue() + ")")
-                                .toList())
+                                        .map(topic -> topic.getKey() + " (" + topic.getValue() + ")")
+                                        .toList())
+                                .stored()
                         + "; to keep one, set it on the source topic";
     }
 
@@ -128,18 +131,20 @@ final class StartReport {
 
     /** Returns the part of {@link #details} that a dry run has too; empty if every topic can start. */
     Map<String, String> refusedDetails() {
-        return refused.isEmpty() ? Map.of() : Map.of("refused", NameList.of(refused.keySet()));
+        return refused.isEmpty()
+                ? Map.of()
+                : Map.of("refused", NameList.of(refused.keySet()).stored());
     }
 
     Map<String, String> details() {
         Map<String, String> details = new LinkedHashMap<>();
         details.put("generation", Long.toString(generation));
-        details.put("topics", NameList.of(started));
-        details.put("skipped", NameList.of(skipped));
-        details.put("created", NameList.of(created));
-        details.put("refused", NameList.of(refused.keySet()));
+        details.put("topics", NameList.of(started).stored());
+        details.put("skipped", NameList.of(skipped).stored());
+        details.put("created", NameList.of(created).stored());
+        details.put("refused", NameList.of(refused.keySet()).stored());
         if (!moved.isEmpty()) {
-            details.put("left stopped", NameList.of(moved));
+            details.put("left stopped", NameList.of(moved).stored());
         }
         if (!done()) {
             details.put("code", RefusalCode.NOT_CREATED.name());

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
+import io.kmirrord.statemachine.settings.NameList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.resource.PatternType;
 
@@ -38,7 +38,7 @@ public final class AclTexts {
 
     /** The first of them, and how many more. */
     static String list(Collection<AclBinding> acls) {
-        String shown = sorted(acls).stream().limit(SHOWN).map(AclTexts::of).collect(Collectors.joining("; "));
-        return acls.size() > SHOWN ? shown + "; and " + (acls.size() - SHOWN) + " more" : shown;
+        return NameList.first(sorted(acls).stream().map(AclTexts::of).toList(), SHOWN)
+                .joined("; ");
     }
 }

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.sync.configs;
 
 import io.kmirrord.statemachine.settings.ConfigSettings;
+import io.kmirrord.statemachine.settings.NameList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -69,8 +70,7 @@ public record InheritedConfig(String key, String there, String here, List<String
 
     /** Such as {@code orders, pay}; of many the first and how many more. */
     public String names() {
-        String shown = String.join(", ", topics.subList(0, Math.min(SHOWN, topics.size())));
-        return topics.size() > SHOWN ? shown + " and " + (topics.size() - SHOWN) + " more" : shown;
+        return NameList.first(topics, SHOWN).text();
     }
 
     /** Returns the effect of the difference, for operators. */

@@ -5,10 +5,10 @@ import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Collection;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -86,8 +86,7 @@ public final class UnreadTexts {
 
     /** Returns names in order; beyond some only how many there are. */
     static String shown(Collection<String> names) {
-        String first = names.stream().sorted().limit(SHOWN).collect(Collectors.joining(", "));
-        return names.size() > SHOWN ? first + " and " + (names.size() - SHOWN) + " more" : first;
+        return NameList.sorted(names, SHOWN).text();
     }
 
     private static String since(Subject subject) {

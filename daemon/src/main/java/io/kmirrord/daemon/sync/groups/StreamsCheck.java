@@ -5,6 +5,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.StreamsTopics;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Skipped;
@@ -139,13 +140,12 @@ final class StreamsCheck {
         if (topics.isEmpty()) {
             return Optional.empty();
         }
-        String more = topics.size() > SHOWN ? " and " + (topics.size() - SHOWN) + " more" : "";
         return Optional.of(new Skipped(
                 "group",
                 group,
                 reason,
                 "has Kafka Streams topics that " + problem + ", so the application would resume with incomplete state: "
-                        + String.join(", ", topics.subList(0, Math.min(SHOWN, topics.size()))) + more + "; " + remedy
+                        + NameList.first(topics, SHOWN).text() + "; " + remedy
                         + ", or add the group to groups.exclude"));
     }
 }

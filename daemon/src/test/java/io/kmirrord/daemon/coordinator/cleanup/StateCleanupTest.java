@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -238,7 +239,7 @@ final class StateCleanupTest {
     void aStoppedMirrorForgetsDeletedTopicsButNoResultSinceItsStop() {
         site.topic.put(
                 new RecordKey.MirrorTopic("m", "t-live", 10, 1, "op"),
-                new RecordValue.MirrorTopic(LIVE, Desired.STOPPED, false, false, 21));
+                StateValues.topic(LIVE, Desired.STOPPED, false, false, 21));
         IntStream.range(20, 25).forEach(at -> operation("s" + at, "stop", at));
         operation("receipt", ApiReceipts.VERB, 22);
         site.topic.put(

@@ -28,7 +28,7 @@ final class HeartbeatMonitorTest {
     private void beat(int atSeconds, int... nodes) {
         count++;
         for (int node : nodes) {
-            heartbeats.take(node, new RecordValue.Heartbeat(count, "host", "1.0", true, 0), ns(atSeconds));
+            heartbeats.take(node, new RecordValue.Heartbeat(count, "host", "1.0", true, 0, ""), ns(atSeconds));
         }
     }
 
@@ -61,11 +61,11 @@ final class HeartbeatMonitorTest {
 
     @Test
     void onlyACountThatChangesHereIsASignThatADaemonLives() {
-        heartbeats.take(OTHER, new RecordValue.Heartbeat(7, "host", "1.0", true, 0), 0);
+        heartbeats.take(OTHER, new RecordValue.Heartbeat(7, "host", "1.0", true, 0, ""), 0);
         assertThat(other(1)).as("may have lain in the topic for years").isEqualTo(Kind.UNKNOWN);
         for (int at = 0; at <= 15; at += 5) {
             check(at, true);
-            heartbeats.take(OTHER, new RecordValue.Heartbeat(7, "host", "1.0", true, 0), ns(at));
+            heartbeats.take(OTHER, new RecordValue.Heartbeat(7, "host", "1.0", true, 0, ""), ns(at));
         }
         assertThat(other(20)).isEqualTo(Kind.SILENT);
     }
@@ -81,7 +81,7 @@ final class HeartbeatMonitorTest {
     @Test
     void aCountThatFellIsADaemonWhoseClockWasSetBack() {
         beat(0, OTHER);
-        heartbeats.take(OTHER, new RecordValue.Heartbeat(3, "host", "1.0", false, 0), ns(5));
+        heartbeats.take(OTHER, new RecordValue.Heartbeat(3, "host", "1.0", false, 0, ""), ns(5));
         assertThat(other(6)).isEqualTo(Kind.NOT_LINKED);
     }
 

@@ -145,7 +145,8 @@ final class HeartbeatWriterTest {
 
     @Test
     void aDaemonIsHeardAfterARestartWithAClockThatWasSetBack() {
-        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(9_000_000, "host", "1.0", false, 9_000_000));
+        topic.put(
+                new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(9_000_000, "host", "1.0", false, 9_000_000, ""));
         start();
         awaitBeat(beat -> beat.beat() == 9_000_001 && beat.atMs() == 1_000_000);
     }
@@ -155,7 +156,8 @@ final class HeartbeatWriterTest {
         start();
         awaitBeat(beat -> beat.beat() > 1_000_000);
         assertThat(ofStates.writes()).as("its own are no news").isEmpty();
-        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(2_000_000, "host", "1.0", false, 2_000_000));
+        topic.put(
+                new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(2_000_000, "host", "1.0", false, 2_000_000, ""));
         assertThat(Poll.until(Duration.ofSeconds(10), () -> ofStates.writes().size() == 1))
                 .isTrue();
     }
@@ -168,7 +170,8 @@ final class HeartbeatWriterTest {
         assertThat(Poll.until(Duration.ofSeconds(10), () -> topic.refused() > 0))
                 .isTrue();
         topic.refuse(null);
-        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(1_000_001, "host", "1.0", false, 1_000_000));
+        topic.put(
+                new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(1_000_001, "host", "1.0", false, 1_000_000, ""));
         clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
         awaitBeat(beat -> beat.atMs() > 1_000_000);
         assertThat(ofStates.writes()).isEmpty();
@@ -178,7 +181,7 @@ final class HeartbeatWriterTest {
     void aForgedHeartbeatIsOvertakenByTheNext() {
         start();
         awaitBeat(beat -> beat.beat() > 1_000_000);
-        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(80_000_000, "host", "1.0", false, 0));
+        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(80_000_000, "host", "1.0", false, 0, ""));
         clock.addAndGet(HeartbeatWriter.INTERVAL.toMillis());
         awaitBeat(beat -> beat.beat() == 80_000_001 && beat.atMs() > 0);
     }
@@ -204,7 +207,7 @@ final class HeartbeatWriterTest {
     @Test
     void theCountRestartsWhenThePreviousRunWasDaysAhead() {
         long wrongMs = Duration.ofDays(2).toMillis();
-        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(wrongMs, "host", "1.0", false, wrongMs));
+        topic.put(new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(wrongMs, "host", "1.0", false, wrongMs, ""));
         start();
         awaitBeat(beat -> beat.beat() == 1_000_000);
     }

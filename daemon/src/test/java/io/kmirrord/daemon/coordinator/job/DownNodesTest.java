@@ -36,8 +36,8 @@ final class DownNodesTest {
         view.apply(new StateRecord(
                 new RecordKey.Mirror("west", 1, "op"),
                 new RecordValue.Mirror(config("7"), List.of(), List.of(), "source", 0, false, 1)));
-        view.apply(new StateRecord(new RecordKey.Heartbeat(1), new RecordValue.Heartbeat(1, "h", "1", true, 1)));
-        view.apply(new StateRecord(new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "h", "1", false, 1)));
+        view.apply(new StateRecord(new RecordKey.Heartbeat(1), new RecordValue.Heartbeat(1, "h", "1", true, 1, "")));
+        view.apply(new StateRecord(new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "h", "1", false, 1, "")));
         view.apply(new StateRecord(
                 new RecordKey.Heartbeat(3), new RecordValue.Heartbeat(1, "h", "1", false, 1, "not linked")));
 

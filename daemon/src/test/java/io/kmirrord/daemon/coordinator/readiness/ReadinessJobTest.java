@@ -303,7 +303,7 @@ final class ReadinessJobTest {
         site.source.brokers(1);
         expect(Precaution.FAILBACK, Risk.NO_SOURCE_STATE);
         Map<Integer, RecordValue.Heartbeat> daemons =
-                Map.of(1, new RecordValue.Heartbeat(1, "h", "1", true, site.clock.get()));
+                Map.of(1, new RecordValue.Heartbeat(1, "h", "1", true, site.clock.get(), ""));
         site.source.install(new SourceSite(daemons, Set.of()));
         expect(Precaution.SWITCHOVER, Risk.NONE);
         site.clock.addAndGet(Duration.ofMinutes(3).toMillis());

@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.HashMap;
@@ -184,7 +185,7 @@ final class StartDefaultsTest {
     void aStartAfterTheLastWaveIsRejected() {
         site.topic.put(
                 new RecordKey.MirrorTopic("m", "b", 7, 1, "later"),
-                new RecordValue.MirrorTopic(new UUID(2, 2), Desired.STOPPED, false, false, 50));
+                StateValues.topic(new UUID(2, 2), Desired.STOPPED, false, false, 50));
         operation("later", "promote", true);
         stoppedBy("promote", true);
 

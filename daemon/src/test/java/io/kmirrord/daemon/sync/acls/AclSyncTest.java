@@ -16,6 +16,7 @@ import io.kmirrord.statemachine.view.Acl;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ final class AclSyncTest {
     private void desired(String mirror, int revision, Desired desired) {
         topic.put(
                 new RecordKey.MirrorTopic(mirror, "orders-a", SINCE, revision, "op"),
-                new RecordValue.MirrorTopic(new UUID(1, 1), desired, false, false, 0));
+                StateValues.topic(new UUID(1, 1), desired, false, false, 0));
     }
 
     private List<Skipped> round() {
@@ -414,7 +415,7 @@ final class AclSyncTest {
         define(MIRROR, 2, SINCE + 1, Map.of());
         topic.put(
                 new RecordKey.MirrorTopic(MIRROR, "orders-a", SINCE + 1, 0, "op"),
-                new RecordValue.MirrorTopic(new UUID(1, 1), Desired.MIRRORING, false, false, 0));
+                StateValues.topic(new UUID(1, 1), Desired.MIRRORING, false, false, 0));
         round();
         assertThat(here.present()).as("became the operator's").containsExactly(A);
         assertThat(memory(MIRROR)).isEmpty();

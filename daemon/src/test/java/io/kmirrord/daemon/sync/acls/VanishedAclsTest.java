@@ -13,6 +13,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +43,7 @@ final class VanishedAclsTest {
         onShrink(1, "delay");
         topic.put(
                 new RecordKey.MirrorTopic("m", "orders-a", 5, 0, "op"),
-                new RecordValue.MirrorTopic(new UUID(1, 1), Desired.MIRRORING, false, false, 0));
+                StateValues.topic(new UUID(1, 1), Desired.MIRRORING, false, false, 0));
     }
 
     private void onShrink(int revision, String value) {

@@ -15,6 +15,7 @@ import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Shrink;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.HashMap;
@@ -76,7 +77,7 @@ final class ConfigSyncTest {
     private void desired(String name, UUID id, long generation, int revision, Desired desired) {
         topic.put(
                 new RecordKey.MirrorTopic(MIRROR, name, generation, revision, "op"),
-                new RecordValue.MirrorTopic(id, desired, false, false, 0));
+                StateValues.topic(id, desired, false, false, 0));
     }
 
     private void state(String name, UUID id, long generation, StateName state) {
@@ -163,14 +164,14 @@ final class ConfigSyncTest {
                         Map.of("source.bootstrap.servers", "x:1"), List.of("a"), List.of(), "x", 1, false, 0));
         topic.put(
                 new RecordKey.MirrorTopic("other", "a", GENERATION + 1, 0, "op"),
-                new RecordValue.MirrorTopic(A, Desired.MIRRORING, false, false, 0));
+                StateValues.topic(A, Desired.MIRRORING, false, false, 0));
         List<Skipped> skipped = round();
         assertThat(here.altered()).isEmpty();
         assertThat(reasons(skipped)).as("the last one it has, too").containsExactly("a OTHER_MIRROR");
         assertThat(skipped.get(0).text()).contains("the topic was later added to mirror 'other'");
         topic.put(
                 new RecordKey.MirrorTopic("other", "a", GENERATION + 1, 1, "op"),
-                new RecordValue.MirrorTopic(A, Desired.STOPPED, false, false, 0));
+                StateValues.topic(A, Desired.STOPPED, false, false, 0));
         round();
         assertThat(here.own("a")).containsKey("segment.bytes");
     }
@@ -296,7 +297,7 @@ final class ConfigSyncTest {
 
     @Test
     void remoteStorageHereIsRecordedWhateverTheSourceSaysAndTakenBack() {
-        topic.put(new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "old", "1.0", true, clock.get()));
+        topic.put(new RecordKey.Heartbeat(2), new RecordValue.Heartbeat(1, "old", "1.0", true, clock.get(), ""));
         source.fail(new IllegalStateException("no source"));
         here.set("a", "remote.storage.enable", "true");
         assertThatThrownBy(this::round).hasMessageContaining("no source");

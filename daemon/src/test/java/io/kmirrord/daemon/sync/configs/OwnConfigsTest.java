@@ -17,6 +17,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class OwnConfigsTest {
         void desire(int number, Desired desired) {
             state.put(
                     new RecordKey.MirrorTopic("m", "t", generation, number, "op"),
-                    new RecordValue.MirrorTopic(ID, desired, false, false, 0));
+                    StateValues.topic(ID, desired, false, false, 0));
         }
 
         /** Stops the other direction, and starts a generation. */

@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class GroupsFixture {
     void generation(long generation) {
         topic.put(
                 new RecordKey.MirrorTopic(MIRROR, "a", generation, 0, "op"),
-                new RecordValue.MirrorTopic(A, Desired.MIRRORING, false, false, 0));
+                StateValues.topic(A, Desired.MIRRORING, false, false, 0));
         state(A0, generation, StateName.MIRRORING);
         state(A1, generation, StateName.MIRRORING);
     }

@@ -14,6 +14,7 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.CutOwed;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,6 +123,7 @@ final class StopSettlingTest {
                         List.of(),
                         List.of(new CutOwed("owes", 1, 20, 30), new CutOwed("other", 1, 20, 25)),
                         List.of(),
+                        List.of(),
                         0));
         done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
         assertThat(site.here.committed("owes", A1)).isEqualTo(at(20, -1));
@@ -207,14 +209,13 @@ final class StopSettlingTest {
         site.topic.put(
                 new RecordKey.GroupSync(MIRROR, "a", 7),
                 new RecordValue.GroupSync(
-                        1, List.of(0, 1), List.of(), List.of(new CutOwed("owes", 1, 10, 30)), List.of(), 0));
+                        1, List.of(0, 1), List.of(), List.of(new CutOwed("owes", 1, 10, 30)), List.of(), List.of(), 0));
         UUID id = Objects.requireNonNull(
                         site.topic.ask(view -> view.topics(MIRROR)).get("a"))
                 .topicId();
         site.topic.put(
                 new RecordKey.MirrorTopic(MIRROR, "a", 7, 9, "consistent"),
-                new RecordValue.MirrorTopic(id, Desired.STOPPED, false, false, 0)
-                        .withRewind(new Rewind(Map.of(), true)));
+                StateValues.topic(id, Desired.STOPPED, false, false, 0).withRewind(new Rewind(Map.of(), true)));
         done(settling(Duration.ofSeconds(10)).settle(MIRROR, A1));
         assertThat(fenced).hasValue(1);
         assertThat(site.here.committed("g", A1)).isEqualTo(at(30, -1));

@@ -18,6 +18,7 @@ import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.testkit.mirror.StateValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ class StreamsCheckTest {
     private void mirror(String topic, long id) {
         site.topic.put(
                 new RecordKey.MirrorTopic(GroupsFixture.MIRROR, topic, 7, 0, "op"),
-                new RecordValue.MirrorTopic(new UUID(2, id), Desired.MIRRORING, false, false, 0));
+                StateValues.topic(new UUID(2, id), Desired.MIRRORING, false, false, 0));
     }
 
     @Test
